@@ -48,6 +48,8 @@ class Observations {
 
 // The outcome for an event that no dispatch of the run has delivered.
 inline constexpr std::string_view kNotCalled = "not called";
+// The outcome of a CS_DISPATCH_ONE that skips the events of deleted trackers, and then waits.
+inline constexpr std::string_view kBlockedAfterReadyPoll = "blocked although poll said ready";
 // The outcome where a page leaves no choice.
 inline constexpr std::string_view kAsDocumented = "as documented";
 

@@ -31,7 +31,11 @@ void DeletedTracker(Script& s) {
   s.ConnectForDispatch();
   const int32_t tracker = s.TrackAll();
   const size_t events = s.Changes(1, s.live() ? 6 : 20);
+  // An event loop polls before it dispatches ONE. It may delete the tracker before or after that.
+  const uint32_t polls = s.mode() == kDispatchOne ? s.Below(3) : 0;
+  if (polls == 1) s.Add(Poll(0));
   s.Add(TrackDelete(tracker));
+  if (polls == 2) s.Add(Poll(0));
   s.DispatchSome(events);
 }
 

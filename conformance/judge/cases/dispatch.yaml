@@ -407,6 +407,27 @@ cases:
       < 4 CS_ERR_TRY_AGAIN
       = finished
     conforms: cmap_dispatch.one_nonblocking.try_again [deleted_tracker.only] CS_ERR_TRY_AGAIN, 0 callbacks
+  - name: ONE skips the event of a deleted tracker, and blocks although the descriptor was ready
+    steps: |
+      {op: initialize}
+      {op: track_add, key: test.a, track: [add]}
+      {op: set, by: peer, key: test.a, value: uint8:1}
+      {op: poll, timeout: 0}
+      {op: track_delete}
+      {op: dispatch, mode: ONE}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 track_add
+      < 1 CS_OK track=k1
+      @ 2 set CS_OK
+      > 3 poll
+      < 3 CS_OK ready=in
+      > 4 track_delete
+      < 4 CS_OK
+      > 5 dispatch
+      = deadlock poll
+    conforms: cmap_dispatch.one [deleted_tracker.only] blocked although poll said ready
   - name: an event that is delayed comes at last
     plan: EVENT_IS_LATE
     steps: |

@@ -1,5 +1,40 @@
 # The map of statistics: its keys, what may be done to them, and who is told of their changes.
 parts:
+  # Two iterations show the name of the second connection, and a third reads its counters.
+  COUNTERS_AFTER_TWO_CHANGES: |
+    {op: initialize_map, map: STATS}
+    {op: iter_init, key: stats.ipcs.service0.}
+    {op: iter_next}
+    {op: initialize, connection: 1}
+    {op: iter_init, iterator: 1, key: stats.ipcs.service0.}
+    {op: iter_next, iterator: 1}
+    {op: iter_next, iterator: 1}
+    {op: set, connection: 1, key: test.a, value: uint8:1}
+    {op: inc, connection: 1, key: test.a}
+    {op: iter_init, iterator: 2, key: stats.ipcs.service0.}
+    {op: iter_next, iterator: 2, buffer: 8}
+    {op: iter_next, iterator: 2, buffer: 8}
+  TWO_CHANGES: |
+    > 0 initialize_map
+    < 0 CS_OK handle=h1
+    > 1 iter_init
+    < 1 CS_OK iter=i1
+    > 2 iter_next
+    < 2 CS_ERR_NO_SECTIONS
+    > 3 initialize
+    < 3 CS_OK handle=h2
+    > 4 iter_init
+    < 4 CS_OK iter=i2
+    > 5 iter_next
+    < 5 CS_OK key=stats.ipcs.service0.p1.c1.requests type=uint64 len=8
+    > 6 iter_next
+    < 6 CS_ERR_NO_SECTIONS
+    > 7 set
+    < 7 CS_OK
+    > 8 inc
+    < 8 CS_OK
+    > 9 iter_init
+    < 9 CS_OK iter=i3
   STATS: |
     > 0 initialize_map
     < 0 CS_OK handle=h1
@@ -259,3 +294,90 @@ cases:
       < 1 CS_OK track=k1
       = finished
     records: undocumented.track_add.stats_prefix [] CS_OK
+  - name: a statistic whose length does not fit its type
+    steps: |
+      {op: initialize_map, map: STATS}
+      {op: get, key: stats.srp.mcast_tx, buffer: 8}
+    trace: |
+      STATS
+      > 1 get
+      < 1 CS_OK type=uint64 len=4 value=uint64!07000000
+      = finished
+    departs: cmap_get.value [] a length that does not fit the type
+  - name: a listed string without its final zero, and a listed number of another length
+    steps: |
+      {op: initialize_map, map: STATS}
+      {op: iter_init, key: stats.ipcs.}
+      {op: iter_next, buffer: 64}
+      {op: iter_next}
+    trace: |
+      STATS
+      > 1 iter_init
+      < 1 CS_OK iter=i1
+      > 2 iter_next
+      < 2 CS_OK key=stats.ipcs.service0.p1.c1.procname type=string len=0 get=CS_OK get_type=string get_len=3 get_strlen=3
+      > 3 iter_next
+      < 3 CS_OK key=stats.ipcs.service0.p1.c1.queued type=uint32 len=8
+      = finished
+    departs:
+      - cmap_get.value [] a string without its final zero
+      - cmap_iter_next.value_len [] a length that does not fit the type
+  - name: a callback with a string that goes on after its zero
+    steps: |
+      {op: initialize_map, map: STATS}
+      {op: track_add, key: stats.ipcs., track: [add, delete, prefix]}
+      {op: dispatch, mode: ONE}
+    trace: |
+      STATS
+      > 1 track_add
+      < 1 CS_OK track=k1
+      > 2 dispatch
+      ! 1 handle=h1 track=k1 event=ADD key=stats.ipcs.service0.p1.c2.procname new=string:"sh\x00\x00" old=string:"sh\x00"
+      ~ 1
+      < 2 CS_OK
+      = finished
+    departs: cmap_track_add.callback.new_value [] a string with bytes after its zero
+  - name: live, a library may send more requests than it makes changes
+    live: true
+    steps: COUNTERS_AFTER_TWO_CHANGES
+    trace: |
+      TWO_CHANGES
+      > 10 iter_next
+      < 10 CS_OK key=stats.ipcs.service0.p1.c1.requests type=uint64 len=8 get=CS_OK get_type=uint64 get_len=8 get_value=3
+      > 11 iter_next
+      < 11 CS_OK key=stats.ipcs.service0.p1.c1.responses type=uint64 len=8 get=CS_OK get_type=uint64 get_len=8 get_value=3
+      = finished
+    conforms: cmap_keys.stats.connection [] counted
+  - name: live, a request is not counted
+    live: true
+    steps: COUNTERS_AFTER_TWO_CHANGES
+    trace: |
+      TWO_CHANGES
+      > 10 iter_next
+      < 10 CS_OK key=stats.ipcs.service0.p1.c1.dispatched type=uint64 len=8 get=CS_OK get_type=uint64 get_len=8 get_value=0
+      > 11 iter_next
+      < 11 CS_OK key=stats.ipcs.service0.p1.c1.requests type=uint64 len=8 get=CS_OK get_type=uint64 get_len=8 get_value=1
+      = finished
+    departs: cmap_keys.stats.connection [] miscounted
+  - name: live, an idle connection has more responses than requests
+    live: true
+    steps: COUNTERS_AFTER_TWO_CHANGES
+    trace: |
+      TWO_CHANGES
+      > 10 iter_next
+      < 10 CS_OK key=stats.ipcs.service0.p1.c1.requests type=uint64 len=8 get=CS_OK get_type=uint64 get_len=8 get_value=2
+      > 11 iter_next
+      < 11 CS_OK key=stats.ipcs.service0.p1.c1.responses type=uint64 len=8 get=CS_OK get_type=uint64 get_len=8 get_value=3
+      = finished
+    departs: cmap_keys.stats.connection [] miscounted
+  - name: live, events are counted that were never sent
+    live: true
+    steps: COUNTERS_AFTER_TWO_CHANGES
+    trace: |
+      TWO_CHANGES
+      > 10 iter_next
+      < 10 CS_OK key=stats.ipcs.service0.p1.c1.dispatched type=uint64 len=8 get=CS_OK get_type=uint64 get_len=8 get_value=2
+      > 11 iter_next
+      < 11 CS_OK key=stats.ipcs.service0.p1.c1.requests type=uint64 len=8 get=CS_OK get_type=uint64 get_len=8 get_value=2
+      = finished
+    departs: cmap_keys.stats.connection [] miscounted

@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "conformance/judge/index.h"
+#include "conformance/judge/model/connection_counters.h"
 #include "conformance/judge/model/map_model.h"
 #include "conformance/judge/model/service_model.h"
 #include "conformance/spec/situations.h"
@@ -77,7 +78,9 @@ struct Connection {
   bool finalized = false;
   bool had_failed_call = false;  // a system call of it has failed, so it may fail for good
   bool answered = false;         // a request over it succeeded
+  bool was_ready = false;        // a poll since the last dispatch has found its descriptor ready
   std::optional<uint64_t> context = {};
+  ConnectionUse use;
   // The change and the tracker of the last event whose order is certain.
   Index<MapChange> last_change;
   Index<Tracker> last_tracker;

@@ -205,6 +205,7 @@ void JudgeEvent(RunState& state, const Call& call, const Callback& cb, const Mat
              cb.new_text);
   JudgeValue(call, id::cmap_track_add_callback_old_value, SituationId::kOldValue, change.old_text,
              cb.old_text);
+  if (change.new_text.empty() || change.old_text.empty()) JudgeFormOfCallback(state, call, cb);
   if (t.TracksAll()) call.Records(id::undocumented_track_add_null_key, "told", NullKeySituation(t));
   RecordOrder(state, call, e);
   state.delivery.Dispatched(*call.connection, match.event, call.serial);
@@ -253,7 +254,9 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   call.callbacks += 1;
   if (JudgedAsForbiddenCallback(state, call, cb)) return;
   Connection& c = *call.connection;
+  ++c.use.callbacks;
   if (!c.modelled) {
+    JudgeFormOfCallback(state, call, cb);
     if (c.map == kStatsMap && !state.injected)
       JudgeStatisticCallback(state.statistic_watches, call, event);
     return;
@@ -261,7 +264,7 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   call.Conforms(id::cmap_dispatch_dispatches, kCalled);
   const Match match = MatchCallback(state, c, cb, event.at_ns);
   if (match.kind == Match::Kind::kEvent) return JudgeEvent(state, call, cb, match);
-  if (match.kind == Match::Kind::kUnknowable) return;
+  if (match.kind == Match::Kind::kUnknowable) return JudgeFormOfCallback(state, call, cb);
   const Unfounded wrong = ClauseOfUnexpectedCallback(state, match);
   call.DepartsWith(wrong.clause, wrong.outcome, TextOfCallback(cb));
   if (match.kind == Match::Kind::kDeletedTracker && match.change) {

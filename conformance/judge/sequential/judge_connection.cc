@@ -152,12 +152,13 @@ void JudgeFdGet(RunState& state, const Call& call) {
 
 void JudgePoll(RunState& state, const Call& call) {
   if (call.connection == nullptr || !call.Ok()) return;
-  const Connection& c = *call.connection;
+  Connection& c = *call.connection;
   if (!c.modelled) return;
   if (call.Output("ready").find("nval") != std::string_view::npos) {
     return call.DepartsWith(id::cmap_fd_get_poll, "no descriptor", "poll says POLLNVAL");
   }
   const bool ready = IsReady(call.Output("ready"));
+  c.was_ready = ready;
   // Judge nothing if a signal has ended the poll. The descriptor also promises nothing once a
   // system call of its connection has failed.
   if (call.Output("ready") == "failed" || (c.had_failed_call && (ready || c.epoch == kNone)))

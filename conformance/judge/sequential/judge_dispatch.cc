@@ -229,6 +229,7 @@ void JudgeDispatch(RunState& state, const Call& call) {
     return JudgeInvalidHandle(state, call);
   }
   Connection& c = *call.connection;
+  c.was_ready = false;
   if (!c.modelled && state.injected) return;
   if (!c.modelled) return JudgeStatisticsDispatch(state.statistic_watches, call);
   if (!IsDispatchType(call.step->mode)) {
@@ -285,6 +286,10 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {
     return state.lost.NoteSkippedEvents(call, id, "blocked with a callback pending", end_ns);
   }
+  // This breaks cmap_fd_get(3), and a return would break cmap_dispatch(3). No library can keep both
+  // pages if a tracker is deleted between the poll and the dispatch, so either is accepted.
+  if (mode == kDispatchOne && c.was_ready && call.at_begin.stale_events > 0)
+    call.Conforms(id, kBlockedAfterReadyPoll, kOnlyStale);
   call.Conforms(
       id, "blocked",
       mode == kDispatchBlocking ? SituationOfConformingDispatch(call) : SituationId::kUsual);

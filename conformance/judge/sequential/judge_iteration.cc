@@ -103,13 +103,19 @@ void JudgeKey(const RunState& state, const Call& call, Iterator& iterator) {
   iterator.on = key;
 }
 
-// Judges the cmap_get that the step has made of its key. The model need not know that key.
+bool IsKnownValue(const RunState& state, const Call& call) {
+  return call.connection->modelled && state.map.Find(std::string(call.Output("key"))).value;
+}
+
+// Judges the returned key's value, and the cmap_get that the step has made of it. The model need
+// not know that key.
 void JudgeListedKey(RunState& state, const Call& call) {
   // Judge only if nothing has changed, because an iterator may return a key that is gone by now.
   const Iterator* const iterator = state.iterators.FindByStep(*call.step, call.connection);
   if (iterator == nullptr || iterator->tree_changed ||
       iterator->connections != state.ConnectionsSoFar())
     return;
+  if (call.Ok() && !IsKnownValue(state, call)) JudgeFormOfListedKey(state, call);
   const std::string_view result = call.Output("get");
   const auto listed = ParseNumber<uint32_t>(call.Output("len"));
   const bool is_steady =

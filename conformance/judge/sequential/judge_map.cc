@@ -313,6 +313,7 @@ void JudgeChange(RunState& state, const Call& call) {
       break;
   }
   if (!call.Ok()) return;
+  ++call.connection->use.changes;
   // After a call that should have been refused, it is unknown what the map holds.
   if (refusal == RefusalReason::kReadOnly || refusal == RefusalReason::kLength ||
       refusal == RefusalReason::kNotExist) {
@@ -337,6 +338,7 @@ void JudgeGet(RunState& state, const Call& call) {
                         SituationId::kBufferWithoutLength);
   }
   if (!step.key) return JudgeLackingArgument(state, call);
+  if (!call.connection->modelled || !state.map.Find(*step.key).value) JudgeFormOfGet(state, call);
   if (!call.connection->modelled) return JudgeOtherMap(state, call);
   if (JudgedWithoutService(state, call)) return;
   const bool changing = std::any_of(state.under_way.begin(), state.under_way.end(),

@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::string_view kStatsPrefix = "stats.";
 constexpr std::string_view kClearPrefix = "stats.clear.";
+constexpr std::string_view kCmapConnections = "stats.ipcs.service0.";
 
 std::string_view ClauseOf(const Statistic& statistic) {
   switch (statistic.group) {
@@ -49,7 +50,34 @@ void RecordType(const Call& call, const Statistic& statistic) {
                type == expected ? "as in corosync 3.1" : fmt::format("{} for {}", type, expected));
 }
 
+// Whether only the client's own calls open and close connections of a real daemon.
+bool HasOnlyOwnConnections(const RunState& state) {
+  const auto is_own = [](const Step& step) { return !IsOtherStep(step); };
+  return state.options.live && state.plan.faults.empty() && state.plan.tasks.empty() &&
+         !state.long_name_given && !state.map_failed && state.unknown_handles.empty() &&
+         std::ranges::all_of(state.plan.steps, is_own);
+}
+
 // --- iterations
+
+// Judges the counter that the step has read, if it belongs to another connection of the client.
+void JudgeConnectionCounter(RunState& state, const Call& call, const Statistic& statistic) {
+  const std::string_view key = call.Output("key");
+  const auto number = ParseNumber<uint64_t>(call.Output("get_value"));
+  const Connection* const owner = number ? state.connection_counters.OwnerOf(key) : nullptr;
+  if (owner == nullptr || owner == call.connection || owner->finalized || !owner->modelled) return;
+  // The daemon has also sent the events of deleted trackers, for which no callback runs.
+  const bool has_unseen_events =
+      !state.delivery.QueueOf(*owner).empty() ||
+      std::ranges::any_of(state.trackers, [](auto& t) { return t.state != Tracker::State::kLive; });
+  const ScopedPart about(call, statistic.name);
+  const auto expected = state.connection_counters.Read(key, *number, owner->use, has_unseen_events);
+  if (!expected) return call.ConformsOnce(id::cmap_keys_stats_connection, "counted");
+  call.Departs(id::cmap_keys_stats_connection, "miscounted",
+               fmt::format("{} is {} after {} and {} on that connection; expected {}", key, *number,
+                           Count(owner->use.changes, "change"),
+                           Count(owner->use.callbacks, "callback"), *expected));
+}
 
 // Returns the iterator that the step names, if its results can be judged, or null. Statistics come
 // and go with connections. So nothing is judged if a connection or a tracker came or went
@@ -64,9 +92,11 @@ Iterator* FindJudgeableIterator(RunState& state, const Call& call) {
 
 void JudgeStatisticsKey(RunState& state, const Call& call) {
   const std::string key(call.Output("key"));
-  if (const Statistic* const known = FindStatistic(key)) RecordType(call, *known);
+  const Statistic* const known = FindStatistic(key);
+  if (known != nullptr) RecordType(call, *known);
   Iterator* const iterator = FindJudgeableIterator(state, call);
   if (iterator == nullptr) return;
+  if (known != nullptr) JudgeConnectionCounter(state, call, *known);
   const ScopedPart about(call, "the statistics");
   const bool again = !iterator->given.insert(key).second;
   if (again && !key.starts_with(kConnectionStatistics)) {
@@ -88,6 +118,10 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
 void JudgeStatisticsEnd(RunState& state, const Call& call) {
   const Iterator* const iterator = FindJudgeableIterator(state, call);
   if (iterator == nullptr) return;
+  if (kCmapConnections.starts_with(iterator->prefix) && HasOnlyOwnConnections(state)) {
+    state.connection_counters.NoteIteration(iterator->given, state.ConnectionsSoFar(),
+                                            &state.connections.back());
+  }
   for (const Statistic& statistic : Statistics()) {
     const std::string_view list = PrefixOf(statistic.group);
     if (!list.starts_with(iterator->prefix)) continue;
@@ -99,14 +133,6 @@ void JudgeStatisticsEnd(RunState& state, const Call& call) {
 }
 
 // --- single keys
-
-// Whether only the client's own calls open and close connections of a real daemon.
-bool HasOnlyOwnConnections(const RunState& state) {
-  const auto is_own = [](const Step& step) { return !IsOtherStep(step); };
-  return state.options.live && state.plan.faults.empty() && state.plan.tasks.empty() &&
-         !state.long_name_given && !state.map_failed && state.unknown_handles.empty() &&
-         std::ranges::all_of(state.plan.steps, is_own);
-}
 
 void JudgeConnectionCount(RunState& state, const Call& call, uint64_t number) {
   const std::string& key = *call.step->key;
@@ -167,6 +193,7 @@ void JudgeClearing(RunState& state, const Call& call) {
   state.cleared_statistics.Clear(*known);
   state.statistic_watches.Forget();
   state.connection_counts.Forget();
+  state.connection_counters.Forget();
 }
 
 void JudgeStatisticChange(RunState& state, const Call& call) {

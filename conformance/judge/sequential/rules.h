@@ -63,6 +63,12 @@ void JudgeIterFinalize(RunState& state, const Call& call);
 // Marks the iterator as uncertain: the call failed, but the service may have moved or finalized it.
 void MarkIteratorUncertain(RunState& state, const Call& call);
 
+// judge_value_form.cc: the type, length and final zero of a value that the model does not know.
+void JudgeFormOfGet(const RunState& state, const Call& call);
+// Judges what a successful cmap_iter_next has returned, and the cmap_get of its step.
+void JudgeFormOfListedKey(const RunState& state, const Call& call);
+void JudgeFormOfCallback(const RunState& state, const Call& call, const Callback& cb);
+
 // judge_other_map.cc: calls on the map of statistics.
 void JudgeOtherMap(RunState& state, const Call& call);
 // Judges a callback of a tracker of statistics.

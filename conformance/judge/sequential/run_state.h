@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "conformance/judge/judge.h"
+#include "conformance/judge/model/connection_counters.h"
 #include "conformance/judge/model/connection_counts.h"
 #include "conformance/judge/model/iterators.h"
 #include "conformance/judge/model/map_model.h"
@@ -87,6 +88,7 @@ struct RunState {
   StatisticWatches statistic_watches;
   ClearedStatistics cleared_statistics;
   ConnectionCounts connection_counts;
+  ConnectionCounters connection_counters;
   std::deque<Connection> connections;  // a deque, because others point to its elements
   std::map<int32_t, Connection*> last_of_slot;
   std::multiset<std::string_view> open_by_name;  // of those that are not finalized

@@ -179,6 +179,7 @@ void SequentialJudge::RecordStateAtCallBegin(Call& call) {
       call.handle_unknown = !step.raw_handle && state_.unknown_handles.contains(step.connection);
       return;
     }
+    if (SendsRequest(step.op)) ++call.connection->use.calls;
   }
   const int32_t epoch = call.connection != nullptr ? call.connection->epoch : service.epoch();
   call.surely_dead = service.SurelyDead(epoch);

@@ -454,6 +454,8 @@ void ClientTask::IterNext(const Step& step) {
   if (read.result != kNotOffered) line.Field("get", CsErrorName(read.result));
   if (read.result == CS_OK) {
     line.Field("get_type", ValueTypeName(read.type)).Field("get_len", read.size);
+    if (read.text_length) line.Field("get_strlen", *read.text_length);
+    if (read.counter) line.Field("get_value", *read.counter);
   }
   EndReturn(line, result,
             {{"key", key.Touched()}, {"value_len", len.Touched()}, {"type", type.Touched()}});

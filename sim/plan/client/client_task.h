@@ -184,6 +184,8 @@ class ClientTask {
     int64_t result;
     ValueType type = ValueType::kUnset;
     int64_t size = 0;
+    std::optional<int64_t> text_length = {};  // of a string that does not end at its last byte
+    std::optional<int64_t> counter = {};      // the value of a connection's counter
   };
   // Gets the key that cmap_iter_next has returned.
   ListedValue GetIteratedKey(const Step& step, const std::string& name);

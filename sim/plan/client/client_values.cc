@@ -12,6 +12,8 @@ namespace cmapsim {
 inline namespace client {
 namespace {
 
+constexpr std::string_view kKeysOfConnections = "stats.ipcs.service";
+
 template <typename T>
 T NumberOf(const Step& step) {
   T number{};
@@ -27,10 +29,9 @@ T NumberOf(const Step& step) {
 // A key such as stats.ipcs.service0.1234.0x55ee50758480.requests has a process id and an address.
 // Neither may reach a trace, so both are replaced.
 std::string_view ClientTask::TraceTextOfKey(std::string_view key) {
-  constexpr std::string_view kConnections = "stats.ipcs.service";
   scratch_.clear();
-  if (key.starts_with(kConnections)) {
-    const size_t service_end = key.find('.', kConnections.size());
+  if (key.starts_with(kKeysOfConnections)) {
+    const size_t service_end = key.find('.', kKeysOfConnections.size());
     const size_t pid_end = std::min(key.find('.', service_end + 1), key.size());
     const size_t address_end = std::min(key.find('.', pid_end + 1), key.size());
     const auto pid = ParseNumber<uint64_t>(key.substr(
@@ -158,7 +159,8 @@ void ClientTask::FreeAsClient(void* memory) {
   std::free(memory);
 }
 
-// The trace has no value, because those of a daemon's own keys depend on its life so far.
+// Only a connection's counters have their value in the trace. The values of a daemon's other keys
+// depend on its life so far.
 ClientTask::ListedValue ClientTask::GetIteratedKey(const Step& step, const std::string& name) {
   const OutputBytes value(outputs_, *step.buffer_size);
   const Output<size_t> len(outputs_, *step.buffer_size);
@@ -167,7 +169,15 @@ ClientTask::ListedValue ClientTask::GetIteratedKey(const Step& step, const std::
   const int64_t result =
       Call(world_, api_.cmap_get, Handle(step), key.Place(), static_cast<void*>(value.Place()),
            len.Place(), type.Place<cmap_value_types_t>());
-  return ListedValue{result, static_cast<ValueType>(type.Get()), static_cast<int64_t>(len.Get())};
+  ListedValue read = {result, static_cast<ValueType>(type.Get()), static_cast<int64_t>(len.Get())};
+  if (result != CS_OK || len.Get() > *step.buffer_size) return read;
+  if (read.type == ValueType::kString) {
+    const auto text_length = static_cast<int64_t>(strnlen(value.Place(), len.Get()));
+    if (text_length + 1 != read.size) read.text_length = text_length;
+  } else if (name.starts_with(kKeysOfConnections) && len.Get() <= sizeof(int64_t)) {
+    std::memcpy(&read.counter.emplace(0), value.Place(), len.Get());
+  }
+  return read;
 }
 
 void ClientTask::Get(const Step& step) {

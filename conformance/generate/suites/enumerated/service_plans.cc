@@ -230,6 +230,29 @@ Plans PlansWithoutKnet(const GenerateOptions& options) {
   return plans;
 }
 
+// One connection makes changes and gets no events, and another does the opposite. A third reads
+// their counters after each step. It learns their names from the iterations after their set-up.
+Plans ConnectionCounterPlans(const GenerateOptions& options) {
+  if (!options.live) return {};
+  constexpr size_t kKeys = 70;  // corosync has 13 for the peer and for each connection
+  constexpr int32_t kTracking = kOther + 1;
+  Steps steps;
+  const auto add_and_read = [&steps](const Steps& more) {
+    Append(steps, more);
+    Append(steps, WholeIterationSteps(std::string(kConnectionStatistics), kKeys));
+  };
+  add_and_read({InitializeMap(kStatsMap)});
+  add_and_read({Initialize(kOther), Set("test.a", Small(0), kOther)});
+  add_and_read({Initialize(kTracking), TrackAdd(0, "test.a", kTrackAll, kTracking)});
+  for (const size_t changes : {7, 3}) {
+    Steps round(changes, OnKey(Op::kInc, "test.a", kOther));
+    Append(round, Steps(changes, Dispatch(kDispatchOne, kTracking)));
+    add_and_read(round);
+  }
+  Append(steps, {Finalize(kTracking), Finalize(kOther), Finalize()});
+  return {AsWritten(options, std::move(steps))};
+}
+
 // --- Clients that do not go on
 
 // The client is silent at each place of a connection's set-up and of a request.
@@ -290,6 +313,8 @@ void AddServicePlans(std::vector<Property>& out) {
       {id::cmap_set_returns, id::cmap_get_value}, &of_service::ValuePlans);
   add("listed-keys", "each key that an iteration returns can be read", {id::cmap_get_value},
       &of_service::KeyListingPlans);
+  add("connection-counters", "the counters of a connection follow its requests and events",
+      {id::cmap_keys_stats_connection}, &of_service::ConnectionCounterPlans);
   add("without-knet", "a corosync without knet lists, reads and clears its keys",
       {id::cmap_get_value}, &of_service::PlansWithoutKnet)
       .is_optional = true;
