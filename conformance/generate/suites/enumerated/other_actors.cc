@@ -1,5 +1,6 @@
 // Runs the short plans of the other properties again, each changed in one mechanical way: with twin
-// trackers, with calls in other threads, or with a connecting thread that has ended.
+// trackers, with calls in other threads, or with a connecting thread that has ended. Also changes
+// the state of a connection in one thread, and reads it in another.
 #include <algorithm>
 #include <functional>
 
@@ -107,6 +108,61 @@ Plans PlansConnectingInEndedThread(const GenerateOptions& options) {
       options, {[](const Step& step, int) { return MakesConnection(step.op); }});
 }
 
+// A thread reads something that belongs to a connection, a second thread changes it, and the first
+// reads it again. A library that caches it for each thread returns the old state.
+Plans PlansChangingStateInOtherThread(const GenerateOptions& options) {
+  using Steps = std::vector<Step>;
+  struct Row {
+    Steps before, read, change;
+  };
+  const Step track = TrackAdd(0, "test.", kTrackAll | kTrackPrefix);
+  const Steps read_value = {Get("test.a", 16), GetTyped(ValueType::kUInt8, "test.a"),
+                            GetTyped(ValueType::kString, "test.a")};
+  const Steps read_event = {ByPeer(OnKey(Op::kInc, "test.a")), Poll(0), Dispatch(kDispatchAll)};
+  const Steps reconnect = {Finalize(), Initialize(1), Initialize()};  // with another descriptor
+  const Row rows[] = {
+      {{}, {ContextGet()}, {ContextSet(2)}},
+      {{ContextSet(1)}, {ContextGet()}, {ContextSet(2)}},
+      {{ContextSet(1)}, {ContextGet()}, reconnect},
+      {{}, read_value, {Set("test.a", Value::String("new"))}},
+      {{}, read_value, {OnKey(Op::kInc, "test.a")}},
+      {{}, read_value, {Delete("test.a")}},
+      {{Delete("test.a")}, read_value, {Set("test.a", Small(2))}},
+      {{}, read_value, {Finalize(), InitializeMap(kStatsMap)}},
+      {{}, {ContextGet(), FdGet(), read_value[0], Dispatch(kDispatchAll)}, {Finalize()}},
+      {{}, read_event, {track}},
+      {{track}, read_event, {TrackDelete(0)}},
+      {{track}, read_event, {TrackDelete(0), TrackAdd(1, "test.a", kTrackAll)}},
+      {{track}, read_event, {reconnect[0], reconnect[1], reconnect[2], track}},
+      {{IterInit(0, "test.")}, {IterNext(0)}, {IterNext(0)}},
+      {{IterInit(0, "test.")}, {IterNext(0)}, {IterFinalize(0)}},
+      {{IterInit(0, "test.")}, {IterNext(0)}, {IterFinalize(0), IterInit(0, "test.c")}}};
+  Plans plans;
+  if (options.live) return plans;
+  for (const Row& row : rows) {
+    // The reading thread is the one that has connected, or it is not.
+    for (const bool reader_connects : {true, false}) {
+      Steps steps;
+      std::vector<Task> tasks;
+      const auto add_in_thread = [&](const Steps& more) {
+        tasks.push_back({static_cast<int32_t>(tasks.size()) + 1, more});
+        for (const Op op : {Op::kStart, Op::kJoin})
+          steps.emplace_back(StartOrJoin(op)).task = tasks.back().task;
+      };
+      Steps prepare = {Initialize()};
+      for (const char* key : {"test.a", "test.b", "test.c"}) prepare.push_back(Set(key, Small(1)));
+      Append(prepare, row.before);
+      reader_connects ? Append(steps, prepare) : add_in_thread(prepare);
+      Append(steps, row.read);
+      add_in_thread(row.change);
+      Append(steps, row.read);
+      plans.push_back(AsWritten(options, std::move(steps)));
+      plans.back().plan.tasks = std::move(tasks);
+    }
+  }
+  return plans;
+}
+
 }  // namespace
 }  // namespace actors
 
@@ -121,6 +177,9 @@ void AddOtherActors(std::vector<Property>& out) {
       &actors::PlansWithAlternateCallsInThreads;
   add("ended-thread", "the thread that has connected ends before the other calls", clauses, nullptr)
       .small_plans = &actors::PlansConnectingInEndedThread;
+  add("changed-state", "a thread sees what another thread has changed in a connection",
+      {id::cmap_context_get_returns_context, id::cmap_get_value}, nullptr)
+      .small_plans = &actors::PlansChangingStateInOtherThread;
 }
 
 }  // namespace suite
