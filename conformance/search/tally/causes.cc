@@ -42,6 +42,12 @@ bool IsLikelier(const CheckCause& a, const CheckCause& b) {
   return WeightOf(a) > WeightOf(b);
 }
 
+// Differences from corosync come last, whatever their number of cases: beside a broken promise they
+// are mostly its effects.
+bool IsShownBefore(const CheckCause& a, const CheckCause& b) {
+  return std::pair(IsOfDocumentedClause(a), a.cases) > std::pair(IsOfDocumentedClause(b), b.cases);
+}
+
 // Answers questions about a clause from the situations that were met.
 class Met {
  public:
@@ -302,7 +308,7 @@ std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
   merged = MergeCausesByKey(std::move(merged), [](const CheckCause& cause) {
     return cause.plan.empty() ? cause.Key() : cause.clause + " " + cause.plan;
   });
-  std::stable_sort(merged.begin(), merged.end(), IsLikelier);
+  std::stable_sort(merged.begin(), merged.end(), IsShownBefore);
   PutOnlyFailingFunctionFirst(met, merged);
   return merged;
 }

@@ -1,11 +1,11 @@
 // Groups a target's failures by cause, for reports.
 //
-//   for (const CheckCause& cause : CausesOf(jobs, failing, situations)) ...  // the likeliest first
+//   for (const CheckCause& cause : CausesOf(jobs, failing, situations)) ...  // most cases first
 //
 // Failures with the same fault and effect are one cause (fault_blame.h), whatever the function.
-// A cause is likelier if its clause fails in more cases, and in a larger share of the cases that
-// judge it. A clause that the defect breaks fails nearly always; one that it only disturbs fails
-// now and then. Documented clauses come before undocumented ones.
+// The likeliest of them describes it: the one whose clause fails in more cases, and in a larger
+// share of the cases that judge it. A clause that the defect breaks fails nearly always; one that
+// it only disturbs fails now and then.
 #pragma once
 
 #include <vector>
@@ -16,9 +16,9 @@
 namespace cmapsim {
 inline namespace search {
 
-// Returns the causes, the likeliest first. `failing` and `situations` are those of the report. A
-// failing result without a case, which is derived or comes from a written case, joins the cause of
-// its clause or gets one of its own.
+// Returns the causes by their number of cases, those of documented clauses first. `failing` and
+// `situations` are those of the report. A failing result without a case, which is derived or comes
+// from a written case, joins the cause of its clause or gets one of its own.
 [[nodiscard]] std::vector<CheckCause> CausesOf(const std::vector<SearchJob>& jobs,
                                                const std::vector<const Result*>& failing,
                                                const std::vector<SituationSummary>& situations);

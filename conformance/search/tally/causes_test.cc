@@ -89,15 +89,15 @@ TEST_F(Causes, AreTheFirstFailureOfACase) {
   EXPECT_EQ(causes[0].also, (std::vector<std::string>{"cmap_dec.types", "cmap_get.value"}));
 }
 
-TEST_F(Causes, AreLikelierWhereTheClauseNearlyAlwaysFails) {
+TEST_F(Causes, WithTheMostCasesComeFirstWhateverTheirShare) {
   Case({"cmap_get.value"});
   Case({"cmap_get.value"});
   Case({"cmap_dec.decreases"});
   const auto causes = Of({Failing("cmap_get.value"), Failing("cmap_dec.decreases")},
                          {Met("cmap_get.value", 100), Met("cmap_dec.decreases", 1)});
   ASSERT_EQ(causes.size(), 2u);
-  EXPECT_EQ(causes[0].clause, "cmap_dec.decreases");
-  EXPECT_EQ(causes[1].of, 100);
+  EXPECT_EQ(causes[0].clause, "cmap_get.value");
+  EXPECT_EQ(causes[0].of, 100);
 }
 
 TEST_F(Causes, AreLikelierWhereMoreCasesFail) {
