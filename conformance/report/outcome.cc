@@ -84,7 +84,16 @@ std::string ListOtherClauses(std::string_view title, Reports reports,
 }
 
 std::string ListSkippedClauses(Reports reports) {
-  return ListOtherClauses("; skipped: ", reports, ClausesWith(reports, IsNotSkipped));
+  const std::set<std::string_view> tested = ClausesWith(reports, IsNotSkipped);
+  std::vector<std::string> on_some;
+  for (const TargetReport& report : reports) {
+    for (const ClauseResults& clause : ClausesOf(report)) {
+      if (clause.sum.verdict == Verdict::kSkipped && tested.contains(clause.sum.clause))
+        AddIfNew(clause.sum.clause, on_some);
+    }
+  }
+  return ListOtherClauses("; skipped: ", reports, tested) +
+         (on_some.empty() ? "" : "; skipped on some targets: " + Few(on_some, kClausesNamed));
 }
 
 // Returns the options that make the check smaller than usual: "--clause=cmap_set.* --cases=5".

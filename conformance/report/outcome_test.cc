@@ -51,6 +51,15 @@ TEST(Outcome, NamesClausesThatWereSkippedEverywhereWithTheReason) {
       << few.line;
 }
 
+TEST(Outcome, NamesClausesThatOnlySomeTargetsSkipped) {
+  TargetReport tested = ReportWithVerdict(kPass, 9);
+  TargetReport skipped = tested;
+  tested.results.push_back(Of("cmap_get.value", "p/b", kPass, kPass));
+  skipped.results.push_back(Of("cmap_get.value", "p/b", kSkipped, kSkipped, "need x"));
+  EXPECT_EQ(OutcomeOfReports({tested, skipped}).line,
+            "conforms; skipped on some targets: cmap_get.value");
+}
+
 TEST(Outcome, NamesFailuresBeforeLackingEvidence) {
   const Outcome outcome =
       OutcomeOfReports({ReportWithVerdict(kPass, 9, {kFew}), ReportWithVerdict(kFail, 9)});

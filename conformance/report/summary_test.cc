@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "conformance/judge/observations.h"
 #include "conformance/report/made_up_reports.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/text.h"
@@ -149,6 +150,15 @@ TEST(Summary, NamesKnownDeparturesThatAreMended) {
       SummaryOf({report}),
       "\nfixed in this build: known departure cmap_dispatch.one [deleted_tracker.only] no longer "
       "shows\n"));
+}
+
+TEST(Summary, DoesNotCallADispatchFixedThatBlocksAfterAReadyPoll) {
+  TargetReport report = Named("libcmap, simulated, shm");
+  report.situations[1].mended = true;
+  report.situations[1].outcomes = {{std::string(kBlockedAfterReadyPoll), 3}};
+  const std::string text = SummaryOf({report});
+  EXPECT_FALSE(Has(text, "fixed in this build"));
+  EXPECT_TRUE(Has(text, "cmap_fd_get(3)")) << text;
 }
 
 TEST(Summary, BeginsWithTheIdentity) {
