@@ -9,6 +9,7 @@
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/sanitizer.h"
 #include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/callbacks.h"
 #include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/triage.h"
 
@@ -44,7 +45,10 @@ void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
   if (IsSignalOfDefect(signal) && RunningInput::Current() != nullptr)
     RunningInput::Current()->Report("crash: " + SignalName(signal), Stacks::kNone,
                                     {SignalName(signal)});
-  if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) SearchSummary::Get().Print();
+  if ((signal == SIGINT || signal == SIGTERM) && TheEngine().searches) {
+    SearchSummary::Get().Print();
+    PrintUnreachedCallbacks(CallbackNames::kOffsets);
+  }
   const struct sigaction& earlier = g_earlier[static_cast<size_t>(signal)];
   if (IsHandler(earlier)) {
     CaptureOutputOfEngine();

@@ -116,12 +116,14 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
     return;
   auto target = ReadTarget(given, format);
   if (!target) Refuse("cmapsim_fuzz_target: " + target.error());
-  if ((given.faults & CMAPSIM_ALLOCATIONS) != 0 && !host_.runs_process())
-    Refuse(
-        "cmapsim_fuzz_target: faults has CMAPSIM_ALLOCATIONS; expected a target that is built with "
-        "cmapsim-cc");
+  if ((given.faults & (CMAPSIM_ALLOCATIONS | CMAPSIM_MESSAGES)) != 0 && !host_.runs_process()) {
+    Refuse(std::string("cmapsim_fuzz_target: faults has ") +
+           ((given.faults & CMAPSIM_ALLOCATIONS) != 0 ? "CMAPSIM_ALLOCATIONS" : "CMAPSIM_MESSAGES") +
+           "; expected a target that is built with cmapsim-cc");
+  }
   NoteFaultsThatTargetOmits(*target);
   target->has_cluster_keys = NeedsClusterKeys();
+  target->services = ImportedServices();
   given_ = given;
   given_keys_.assign(given.keys, given.keys + target->keys.size());
   SetTarget(*std::move(target));

@@ -17,6 +17,7 @@
 #include "testing/fuzz/program/learning.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/callbacks.h"
 #include "testing/fuzz/search/counters.h"
 #include "testing/fuzz/search/missed_code.h"
 #include "testing/fuzz/search/search_summary.h"
@@ -170,6 +171,7 @@ void TraceCallback(cmap_handle_t handle, cmap_track_handle_t track, int32_t even
   const LibcmapScope inside(false);
   // A wait in the callback is not a wait of cmap_dispatch.
   const int signal = std::exchange(g_host->tasks().current().raises_in_libcmap, 0);
+  RecordCallbackReached(Address(tracker.notify));
   tracker.notify(handle, track, event, key, new_value, old_value, tracker.user_data);
   g_host->tasks().current().raises_in_libcmap = signal;
   WriteLine('~', tracker.call, [](TraceWriter& /*line*/) {});
@@ -179,6 +181,7 @@ cs_error_t AddTracker(cmap_handle_t handle, const char* key, int32_t mask, cmap_
                       void* user_data, cmap_track_handle_t* track) {
   RecordWhetherCallerHasCounters(__builtin_return_address(0));
   if (InClient() && notify != nullptr) {
+    RecordCallbackRegistered("notify_fn of cmap_track_add", Address(notify));
     AddLeakCheckRoot(user_data);
     user_data = &g_tracked.emplace_back(Tracked{notify, user_data, g_next_call});
     notify = &TraceCallback;

@@ -81,6 +81,10 @@ void RunningInput::RecordKeyRead(std::string_view key) const {
     summary.RecordUnlistedKey(key);
 }
 
+void RunningInput::RecordFactOutsidePlan(std::string_view fact) {
+  if (std::ranges::count(beyond_plan_, fact) == 0) beyond_plan_.emplace_back(fact);
+}
+
 void RunningInput::SuspendFaults(int change) {
   suspended_ += change;
   for (size_t i = 0; i < faults_.size(); ++i)
@@ -99,6 +103,8 @@ Nanos RunningInput::EndOfPlan() const {
       over_ns += faults_[i].delay_ns;
   }
   for (const Step& step : plan_.steps) over_ns = std::max(over_ns, *step.after_ns);
+  for (const ClusterAction& action : extras_.cluster_actions)
+    over_ns = std::max(over_ns, action.at_ns);
   return over_ns;
 }
 

@@ -87,8 +87,8 @@ class RunningInput {
   [[nodiscard]] bool HasStartedHelper() const {
     return CountIdleHelpers() > tested_.earlier_helpers;
   }
-  // Something has happened that a plan cannot say. A report names it.
-  void RecordFactOutsidePlan(std::string_view fact) { beyond_plan_.emplace_back(fact); }
+  // Something has happened that a plan cannot say. A report names it once.
+  void RecordFactOutsidePlan(std::string_view fact);
   // Whether `run` of a fuzz target has returned.
   [[nodiscard]] bool has_returned() const { return has_returned_; }
 

@@ -16,10 +16,10 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-constexpr std::array<std::string_view, 4> kKindNames = {"delays", "signals", "errors",
-                                                        "allocations"};
+constexpr std::array<std::string_view, 5> kKindNames = {"delays", "signals", "errors",
+                                                        "allocations", "messages"};
 constexpr std::array<unsigned, kKindNames.size()> kKindBits = {CMAPSIM_DELAYS, CMAPSIM_SIGNALS,
-                                                               CMAPSIM_ERRORS, CMAPSIM_ALLOCATIONS};
+                                                               CMAPSIM_ERRORS, CMAPSIM_ALLOCATIONS, CMAPSIM_MESSAGES};
 
 // Formats the kinds as a value of CMAPSIM_FUZZ_FAULTS, such as "delays,errors".
 std::string FormatFaultKinds(unsigned kinds) {
@@ -73,9 +73,10 @@ void NoteFaultsThatTargetOmits(const FuzzTarget& target) {
   }
 }
 
-std::string AdviceOnAllocations(const FuzzTarget& target) {
-  const unsigned others = target.faults & ChosenFaultKinds() & ~unsigned{CMAPSIM_ALLOCATIONS};
-  return "CMAPSIM_FUZZ_FAULTS=" + FormatFaultKinds(others) + " searches without failed allocations";
+std::string SettingWithoutFaultKind(const FuzzTarget& target, unsigned kind) {
+  const unsigned unused = target.services.cpg ? 0 : CMAPSIM_MESSAGES;
+  return "CMAPSIM_FUZZ_FAULTS=" +
+         FormatFaultKinds(target.faults & ChosenFaultKinds() & ~(kind | unused));
 }
 
 bool AcceptsPartialSearch() {

@@ -13,8 +13,8 @@ inline namespace fuzz {
 [[nodiscard]] unsigned ChosenFaultKinds();
 // Prints a note if that variable names a kind that the target leaves out.
 void NoteFaultsThatTargetOmits(const FuzzTarget& target);
-// Tells a user how to search on without failed allocations.
-[[nodiscard]] std::string AdviceOnAllocations(const FuzzTarget& target);
+// The assignment with which a search goes on without that kind: "CMAPSIM_FUZZ_FAULTS=errors".
+[[nodiscard]] std::string SettingWithoutFaultKind(const FuzzTarget& target, unsigned kind);
 
 // Whether CMAPSIM_FUZZ_PARTIAL is 1. Refuses a wrong value.
 [[nodiscard]] bool AcceptsPartialSearch();

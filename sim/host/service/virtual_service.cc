@@ -85,7 +85,7 @@ void VirtualService::Kill() {
     c.unsent_wakeups = 0;
   }
   endpoint_.ForgetAll();
-  on_cluster_change_();
+  others_.after_death();
 }
 
 void VirtualService::Stop() { stopped_ = alive_; }
@@ -107,6 +107,7 @@ void VirtualService::Start() {
   service_.Restart(*keys_);
   cmap::StartAfter(service_, reloads_);
   BeginProcess();
+  others_.after_restart();
 }
 
 bool VirtualService::RunEvent(const Scheduler::Entry& event) {
@@ -125,6 +126,7 @@ bool VirtualService::RunEvent(const Scheduler::Entry& event) {
   if (due == TimelineEventKind::kServiceContinue && which == pid_) Continue();
   if (due == TimelineEventKind::kStats && alive_ && which == pid_) UpdateStats();
   if (due == TimelineEventKind::kSyncEnd) EndSync();
+  if (due == TimelineEventKind::kOtherServices) others_.run_event(event.a);
   return true;
 }
 
@@ -196,7 +198,7 @@ cmap::CsError VirtualService::CarryOut(const Step& step) {
   const cmap::CsError result = cmap::CarryOut(service_, kPeerConnection, step);
   if (step.op == Op::kReload) {
     reloads_.push_back(step);
-    on_cluster_change_();
+    others_.after_reload();
   }
   ScheduleStats();
   return result;

@@ -123,9 +123,16 @@ class VirtualService : private server::Endpoint::Below {
   [[nodiscard]] bool stopped() const { return stopped_; }
   // A dead service still has its last keys here.
   [[nodiscard]] const cmap::Service& maps() const { return service_; }
+  [[nodiscard]] cmap::Service& maps() { return service_; }
   [[nodiscard]] int pid() const { return pid_; }
-  // The function is called after each death and each reload.
-  void OnClusterChange(void (*function)()) { on_cluster_change_ = function; }
+  // A fuzzer simulates corosync's other services beside this one.
+  struct OtherServices {
+    void (*after_death)() = [] {};
+    void (*after_restart)() = [] {};
+    void (*after_reload)() = [] {};
+    void (*run_event)(int64_t number) = [](int64_t) {};  // of TimelineEventKind::kOtherServices
+  };
+  void SetOtherServices(const OtherServices& others) { others_ = others; }
   void Kill();
   void Stop();
   void Continue();
@@ -223,7 +230,7 @@ class VirtualService : private server::Endpoint::Below {
   Timeline& time_;
   HostLines& lines_;
   const Plan* plan_ = nullptr;
-  void (*on_cluster_change_)() = [] {};
+  OtherServices others_;
   RingPool rings_;
   cmap::Service service_;
   bool alive_ = true;

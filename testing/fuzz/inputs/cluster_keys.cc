@@ -1,11 +1,10 @@
 #include "testing/fuzz/inputs/cluster_keys.h"
 
-#include <corosync/votequorum.h>
-
 #include <set>
 
 #include "sim/plan/fresh_corosync.h"
 #include "testing/fuzz/inputs/cluster_view.h"
+#include "testing/fuzz/inputs/votequorum.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -18,22 +17,15 @@ constexpr char kProvider[] = "quorum.provider";
 // joined.
 KeyValues ClusterKeys(const KeyReader& keys) {
   const ClusterView cluster = ReadCluster(keys);
-  const ClusterVotes votes = ReadVotes(keys, cluster);
-  KeyValues made = {{kProvider, Value::String("corosync_votequorum")}};
-  const auto add = [&made](const char* name, ValueType type, uint32_t number) {
-    made.emplace(std::string("runtime.votequorum.") + name, Value::Integer(type, number));
-  };
-  add("this_node_id", ValueType::kUInt32, cluster.local_id);
-  add("lowest_node_id", ValueType::kUInt32, cluster.ids.front());
-  add("highest_node_id", ValueType::kUInt32, cluster.ids.back());
-  add("ev_barrier", ValueType::kUInt32, votes.configured);
-  add("two_node", ValueType::kUInt8, (votes.flags & VOTEQUORUM_INFO_TWONODE) != 0 ? 1 : 0);
-  if ((votes.flags & VOTEQUORUM_INFO_WAIT_FOR_ALL) != 0)
-    add("wait_for_all_status", ValueType::kUInt8, 0);
-  if (keys.Number("quorum.auto_tie_breaker") != 0)
-    add("atb_type", ValueType::kUInt32,
-        (votes.flags & VOTEQUORUM_INFO_AUTO_TIE_BREAKER) != 0 ? 1 : 0);
-  if (votes.has_device) add("qdevice_can_operate", ValueType::kUInt8, 1);
+  KeyValues made = Votequorum(keys, cluster).Keys();
+  made.emplace(kProvider, Value::String("corosync_votequorum"));
+  // Stored inputs have these keys also in a cluster that is not quorate.
+  made["runtime.votequorum.lowest_node_id"] =
+      Value::Integer(ValueType::kUInt32, cluster.members.front());
+  made["runtime.votequorum.highest_node_id"] =
+      Value::Integer(ValueType::kUInt32, cluster.members.back());
+  if (const auto waits = made.find("runtime.votequorum.wait_for_all_status"); waits != made.end())
+    waits->second = Value::Integer(ValueType::kUInt8, 0);
   for (const ListedNode& node : cluster.nodes) {
     const std::string member = std::string(kOfMembers) + std::to_string(node.id) + ".";
     std::string addresses;

@@ -1,4 +1,4 @@
-// The healthy cluster that the nodelist describes.
+// The nodes that the nodelist describes, and which of them are members.
 #pragma once
 
 #include <cstdint>
@@ -23,10 +23,14 @@ class KeyReader {
   // These give 0 or an empty text if the key is missing, or has another type.
   [[nodiscard]] uint32_t Number(std::string_view key) const;
   [[nodiscard]] std::string Text(std::string_view key) const;
+  // Like corosync's own typed getters, this ignores a key of any other type.
+  [[nodiscard]] std::optional<uint32_t> NumberOfType(std::string_view key, ValueType type) const;
 
  private:
   Lookup find_;
 };
+
+using NodeIds = std::vector<uint32_t>;
 
 struct ListedNode {
   uint32_t id = 0;
@@ -41,26 +45,17 @@ struct ListedNode {
 
 struct ClusterView {
   std::vector<ListedNode> nodes;  // by their ids; there is at least one
-  std::vector<uint32_t> ids;
+  NodeIds members;                // ascending
   uint32_t local_id = 0;
   uint64_t ring = 0;
 
   [[nodiscard]] const ListedNode* Find(uint32_t id) const;
-};
-
-// What votequorum makes of the nodelist and the section `quorum`.
-struct ClusterVotes {
-  uint32_t of_nodes = 0;
-  uint32_t of_device = 0;
-  bool has_device = false;  // it is configured
-  uint32_t configured = 0;  // the expected votes, as corosync.conf gives them
-  uint32_t expected = 0;
-  unsigned flags = 0;  // VOTEQUORUM_INFO_*, of the options that corosync does not switch off
+  [[nodiscard]] bool IsMember(uint32_t id) const;
 };
 
 [[nodiscard]] bool IsNumericAddress(const std::string& host);
+// In the result, all nodes are members.
 [[nodiscard]] ClusterView ReadCluster(const KeyReader& keys);
-[[nodiscard]] ClusterVotes ReadVotes(const KeyReader& keys, const ClusterView& cluster);
 
 }  // namespace fuzz
 }  // namespace cmapsim

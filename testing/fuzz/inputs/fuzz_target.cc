@@ -75,7 +75,7 @@ ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat for
   if (given.faults != CMAPSIM_NO_FAULTS && (given.faults & ~target.faults) != 0) {
     return Error("faults is " + std::to_string(given.faults) +
                  "; expected 0, CMAPSIM_NO_FAULTS alone, or some of CMAPSIM_DELAYS | "
-                 "CMAPSIM_SIGNALS | CMAPSIM_ERRORS | CMAPSIM_ALLOCATIONS");
+                 "CMAPSIM_SIGNALS | CMAPSIM_ERRORS | CMAPSIM_ALLOCATIONS | CMAPSIM_MESSAGES");
   }
   if (given.faults != 0) target.faults &= given.faults;
   // A value below 1 ms is refused, because the user has most likely meant seconds or milliseconds.

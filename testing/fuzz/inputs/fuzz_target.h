@@ -19,6 +19,15 @@ inline constexpr size_t kMostGivenKeys = 10'000;
 // With at most so many, one byte chooses among them and the new keys, and otherwise two bytes do.
 inline constexpr size_t kMostKeysOfAByte = 248;
 
+// Which of corosync's other services a client imports.
+struct UsedServices {
+  bool cfg = false;
+  bool cpg = false;
+  bool quorum = false;  // or votequorum
+
+  [[nodiscard]] bool any() const { return cfg || cpg || quorum; }
+};
+
 // A client to fuzz: its initial keys, the groups of faults to inject, and its entry points.
 struct FuzzTarget {
   InputFormat format = InputFormat::kFormat1;  // of inputs without a header
@@ -35,6 +44,7 @@ struct FuzzTarget {
   bool is_main = false;              // `run` calls a program's main
   bool connects = true;              // the program has connected in a learning run
   bool has_cluster_keys = false;     // see cluster_keys.h
+  UsedServices services = {};        // see cluster_actions.h
   Nanos quiet_ns = 0;
   void (*run)() = nullptr;
   void (*settled)() = nullptr;

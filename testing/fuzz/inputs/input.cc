@@ -33,9 +33,7 @@ enum class Action : uint8_t {
   kCopy,
   kReload,
   kAllocation,  // two for the occurrence
-  // Only format 3 has this. It has no effect, and the mutator never writes it, so new actions can
-  // use it without changing the meaning of stored inputs.
-  kReserved,  // which action, a length below 64, that many bytes
+  kCluster,     // only in format 3: see cluster_actions.h
 };
 using enum Action;
 
@@ -52,7 +50,7 @@ constexpr std::array<Action, 32> kFormat2Actions = {
     kOfService,  kErrno,  kAtCall, kAtCall, kAllocation, kAllocation, kSchedule,  kSetting};
 constexpr std::array<Action, 32> kFormat3Actions = [] {
   std::array actions = kFormat2Actions;
-  actions[6] = kReserved;
+  actions[6] = kCluster;
   return actions;
 }();
 constexpr std::array kVerbs = {kSet, kSetAnyType, kNewKey, kDelete, kCopy, kReload};  // by KeyVerb
@@ -96,7 +94,7 @@ std::string OperandsOfKeyAction(std::string_view key, unsigned choice, unsigned 
 unsigned ChoiceOfType(ValueType type) { return static_cast<unsigned>(type) - 1; }
 
 // What the last action has added to the plan, for kRepeat.
-enum class Added : uint8_t { kNothing, kSet, kFault, kKeyAction };
+enum class Added : uint8_t { kNothing, kSet, kFault, kKeyAction, kClusterAction };
 
 class Decoding {
  public:
@@ -112,6 +110,9 @@ class Decoding {
 
   InputExtras Run() {
     while (DecodeNextAction()) continue;
+    if (cluster_size_ > 0) {
+      key_actions_.push_back({.verb = KeyVerb::kAddNodes, .choice = cluster_size_, .operand = {}});
+    }
     if (!key_actions_.empty()) {
       std::ranges::stable_sort(key_actions_, {}, &KeyAction::at_ns);
       KeyChanges changes(first_values_, plan_);
@@ -121,6 +122,8 @@ class Decoding {
     const Nanos begin_ns = target_.begin_ns + (begins_early_ ? 0 : kUsualBegin);
     for (Step& step : plan_.steps)
       step.after_ns = step.after_ns == kBeforeStart ? 0 : *step.after_ns + begin_ns;
+    for (ClusterAction& action : extras_.cluster_actions)
+      action.at_ns = action.at_ns == kBeforeStart ? 0 : action.at_ns + begin_ns;
     // Use shm if the service dies, because over sockets the client's descriptor does not show it.
     if (has_death_) plan_.transport = Transport::kShm;
     return std::move(extras_);
@@ -162,6 +165,8 @@ class Decoding {
     if (const auto* verb = std::ranges::find(kVerbs, action_);
         !is_format_1 && verb != kVerbs.end()) {
       DecodeKeyAction(static_cast<KeyVerb>(verb - kVerbs.begin()), gap_ns_);
+    } else if (action_ == kCluster) {
+      DecodeClusterAction();
     } else {
       DecodeAction(action_, std::max<Nanos>(gap_ns_, 0));
     }
@@ -180,6 +185,37 @@ class Decoding {
     action.form = TakeByte();
     action.operand = TakeValueOfType(ValueType::kBinary).bytes;
     place_.key = &hashed_.Find(action.hash);
+  }
+
+  void DecodeClusterAction() {
+    added_ = Added::kNothing;
+    const ClusterVerbRow* const row = RowOfVerbByte(TakeByte());
+    place_.is_reserved = row == nullptr || !row->AppliesTo(target_.services);
+    if (row == nullptr) return void(TakeValueOfType(ValueType::kBinary));
+    ClusterAction action = {
+        .verb = row->verb, .node = TakeByte(), .group = TakeByte(), .choice = TakeByte()};
+    MessageEdit edit;
+    if (row->edits) edit = {TakeByte(), static_cast<uint16_t>(TakeTwoBytes())};
+    place_.fields = place_.end - place_.begin - 2;
+    if (row->edits) edit.bytes = TakeValueOfType(ValueType::kBinary).bytes;
+    if (place_.is_reserved || only_places_) return;
+
+    std::vector<ClusterAction>& all = extras_.cluster_actions;
+    if (row->verb == ClusterVerb::kEdit) {
+      if (last_message_) all[*last_message_].edits.push_back(std::move(edit));
+      return;
+    }
+    if (row->edits) action.edits.push_back(std::move(edit));
+    const bool is_message = row->fault_kind == CMAPSIM_MESSAGES;
+    now_ns_ += std::max<Nanos>(gap_ns_, 0);
+    action.at_ns = gap_ns_ == kBeforeStart && !is_message ? kBeforeStart : now_ns_;
+    if (row->fault_kind != 0 && (faults_ & row->fault_kind) == 0) return;
+    if (row->needs_other_node && cluster_size_ == 0)
+      cluster_size_ = static_cast<uint8_t>(ClusterSizeFor(action));
+    has_death_ = has_death_ || row->verb == ClusterVerb::kShutdown;
+    if (is_message) last_message_ = all.size();
+    all.push_back(std::move(action));
+    added_ = Added::kClusterAction;
   }
 
   void DecodeAction(Action action, Nanos gap_ns) {
@@ -213,10 +249,7 @@ class Decoding {
         return ChangeSetting();
       case kAllocation:
         return FailAllocation();
-      case kReserved:
-        place_.is_reserved = true;
-        TakeByte();
-        return void(TakeValueOfType(ValueType::kBinary));
+      case kCluster:
       case kCopy:
       case kReload:
         return;
@@ -358,6 +391,12 @@ class Decoding {
       now_ns_ += gap_ns;
       action.at_ns = now_ns_;
     }
+    std::vector<ClusterAction>& all = extras_.cluster_actions;
+    for (unsigned i = 1; what == Added::kClusterAction && i < times && all.size() < kMostSteps; ++i) {
+      ClusterAction& action = all.emplace_back(ClusterAction(all.back()));
+      ++action.node;
+      if (action.at_ns != kBeforeStart) action.at_ns = now_ns_ += gap_ns;
+    }
   }
 
   // Faults ---------------------------------------------------------------------------------------
@@ -435,6 +474,8 @@ class Decoding {
   std::string translated_operands_;  // of an action of format 1 on a key
   std::vector<KeyAction> key_actions_;
   std::vector<FirstKey> new_keys_;
+  std::optional<size_t> last_message_;  // among the cluster actions
+  uint8_t cluster_size_ = 0;            // that they need
   Nanos now_ns_ = 0;
   Added added_ = Added::kNothing;
   bool begins_early_ = false;
@@ -510,6 +551,11 @@ void InputDecoder::SetFirstKeys(const ChangedKeys& changed, Plan& plan) const {
 
 cmap::KeyTable InputDecoder::FirstKeysWith(const ChangedKeys& changed) const {
   return first_keys_.With(changed);
+}
+
+uint8_t AsClusterAction(uint8_t byte) {
+  return static_cast<uint8_t>(byte - byte % kFormat3Actions.size() +
+                              static_cast<uint8_t>(FirstByteOf(kCluster, kBeforeStart)));
 }
 
 std::string ActionThatChanges(std::string_view key, std::optional<std::string_view> value,

@@ -9,7 +9,7 @@
 // a fuzzer looks for the operands of the client's comparisons in its input.
 //
 // Format 2 has other actions on keys (key_actions.h), and can make allocations fail.
-// Format 3 has the same actions, and reserves one kind for more.
+// Format 3 also has actions on the cluster (cluster_actions.h).
 //
 // Users store inputs, so the meaning of the bytes must never change. input_test.cc holds it to
 // fixtures/stored/fuzz, and two other tests do that for the later formats.
@@ -22,6 +22,7 @@
 #include "sim/plan/fairness/possible_changes.h"
 #include "sim/plan/plan.h"
 #include "sim/service/cmap/store.h"
+#include "testing/fuzz/inputs/cluster_actions.h"
 #include "testing/fuzz/inputs/fuzz_target.h"
 #include "testing/fuzz/inputs/key_actions.h"
 
@@ -41,6 +42,7 @@ struct InputExtras {
   bool has_impossible_changes = false;  // they were left out of the plan
   ChangedKeys first_keys;
   std::vector<int64_t> failing_allocations;  // by their numbers, from 1
+  std::vector<ClusterAction> cluster_actions;
 };
 
 // Where an action lies in an input. It may end behind the input's last byte.
@@ -52,7 +54,8 @@ struct ActionPlace {
   size_t value = 0;  // where the value begins, which lasts to `end`; 0: the action has none
   Ending ending = Ending::kFixed;
   bool repeats = false;           // this action repeats the one before it
-  bool is_reserved = false;       // this action has no effect
+  bool is_reserved = false;       // this action has no effect on this target
+  size_t fields = 0;              // how many bytes follow the verb of a cluster action
   const FirstKey* key = nullptr;  // from format 2 on: its hash follows the first byte
 };
 
@@ -81,6 +84,9 @@ class InputDecoder {
   HashedKeys hashed_;
   PossibleChanges possible_;
 };
+
+// The first byte of a cluster action, with the same time as the action that begins with `byte`.
+[[nodiscard]] uint8_t AsClusterAction(uint8_t byte);
 
 // The bytes of an action of format 2 that sets a key, or deletes it: before the start, or a second
 // after the last action. A key whose type is unknown becomes a number.

@@ -24,7 +24,7 @@ inline constexpr InputFormat kNewestFormat = InputFormat::kFormat3;
 
 inline constexpr size_t kHeaderSize = 10;
 inline constexpr unsigned kAllFaultKinds =
-    CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS | CMAPSIM_ALLOCATIONS;
+    CMAPSIM_DELAYS | CMAPSIM_SIGNALS | CMAPSIM_ERRORS | CMAPSIM_ALLOCATIONS | CMAPSIM_MESSAGES;
 inline constexpr uint8_t kGivenPlan = 1;
 inline constexpr uint8_t kGivenFiles = 2;
 inline constexpr uint8_t kGivenArguments = 4;

@@ -128,6 +128,9 @@ void HashedKeys::Apply(std::span<const KeyAction> actions, KeyChanges& changes) 
       }
       case KeyVerb::kReload:
         changes.Reload();
+        break;
+      case KeyVerb::kAddNodes:
+        changes.GrowSingleNodeTo(action.choice);
     }
   }
 }

@@ -6,6 +6,7 @@
 #include "sim/service/cmap/configuration/configuration.h"
 #include "sim/service/cmap/configuration/totem_settings.h"
 #include "sim/service/cmap/rules.h"
+#include "testing/fuzz/inputs/cluster_view.h"
 #include "testing/fuzz/inputs/corosync_keys.h"
 
 namespace cmapsim {
@@ -261,6 +262,14 @@ std::string KeyChanges::AddNode(uint32_t id) {
   }
   if (plan_.steps.size() < kMostSteps) AppendStep(Op::kMember, now_ns_, plan_.steps).node = id;
   return KeyOfListedNode(place);
+}
+
+void KeyChanges::GrowSingleNodeTo(uint32_t count) {
+  if (CountNodes() != 1 || Find(KeyOfListedNode(0, "ring0_addr")) == nullptr) return;
+  for (uint32_t place = 1; place < count && plan_.steps.size() < kMostSteps; ++place) {
+    const Value* const host = Find(AddNode(0) + "ring0_addr");
+    if (host != nullptr && IsNumericAddress(host->bytes)) plan_.steps.back().name = host->bytes;
+  }
 }
 
 // The map and the file ---------------------------------------------------------------------------

@@ -50,6 +50,8 @@ class KeyChanges {
   // Copies the key's subtree to the given number, and returns the new subtree's prefix. For a key
   // of the nodelist it appends a node instead, whose id is that number if it is free.
   std::string Copy(const std::string& key, uint32_t number);
+  // Appends nodes up to that number, if the nodelist has only one.
+  void GrowSingleNodeTo(uint32_t count);
   void Reload() { ReloadStep(); }
   // Another client connects, and so gets keys below `stats.ipcs.`. Any bytes make its name.
   void Connect(std::string_view name);

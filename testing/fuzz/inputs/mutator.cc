@@ -44,6 +44,7 @@ class Mutation {
     Ending ending;
     bool repeats;
     const FirstKey* key;
+    size_t fields;  // of a cluster action
 
     void SetKey(const FirstKey& other) {
       key = &other;
@@ -71,7 +72,8 @@ class Mutation {
                 place.value == 0 ? 0 : place.value - place.begin,
                 place.ending,
                 place.repeats,
-                place.key});
+                place.key,
+                place.fields});
       piece.bytes.resize(place.end - place.begin);
       if (place.key != nullptr) piece.SetKey(*place.key);
     }
@@ -94,6 +96,7 @@ class Mutation {
     auto piece = RandomPiece();
     const uint64_t choice = random_.Below(16);
     for (int tries = 0; choice < 6 && tries < 4; ++tries, piece = RandomPiece()) {
+      if (piece->fields > 0 && (piece->value == 0 || choice < 3)) return ChangeField(*piece);
       if (piece->value != 0) return ChangeValue(*piece);
     }
     if (choice == 6) return ChangeField(*piece);
@@ -106,11 +109,24 @@ class Mutation {
     InsertActions();
   }
 
+  // The result is empty if the action has no effect.
+  std::vector<Piece> DrawAction(bool is_of_cluster) {
+    std::vector<Piece> drawn;
+    do {
+      std::array<uint64_t, 2> words = {random_.Next(), random_.Next()};
+      const std::span bytes(reinterpret_cast<uint8_t*>(&words), sizeof words);
+      if (is_of_cluster) bytes[0] = AsClusterAction(bytes[0]);
+      drawn = SplitIntoActions(bytes, 1);
+    } while (is_of_cluster && drawn.empty());
+    return drawn;
+  }
+
   void InsertActions() {
+    // Cluster actions have only one of the 32 kinds, so draw more of them.
+    const bool has_cluster = format_ >= InputFormat::kFormat3 && decoder_.target().services.any();
+    const uint64_t one_in = decoder_.target().services.cpg ? 2 : 4;
     for (uint64_t count = 1 + random_.Below(5); count > 0; --count) {
-      const std::array<uint64_t, 2> bytes = {random_.Next(), random_.Next()};
-      std::vector<Piece> drawn =
-          SplitIntoActions({reinterpret_cast<const uint8_t*>(&bytes), sizeof bytes}, 1);
+      std::vector<Piece> drawn = DrawAction(has_cluster && random_.Below(one_in) == 0);
       if (drawn.empty()) continue;
       Piece& piece = drawn.front();
       if (piece.key != nullptr) ChooseKey(piece);
@@ -142,9 +158,11 @@ class Mutation {
 
   void ChangeField(Piece& piece) {
     constexpr unsigned kTimeBits = 0xe0;
-    const size_t at = random_.Below(piece.key != nullptr ? piece.value - 1
+    size_t at = random_.Below(piece.key != nullptr ? piece.value - 1
+ : piece.fields > 0 ? 1 + piece.fields
                                     : piece.value != 0   ? 1
                                                          : piece.bytes.size());
+    if (piece.fields > 0 && at > 0) ++at;  // the verb stays
     if (piece.key != nullptr && at > 0 && at <= sizeof(uint32_t)) return ChooseKey(piece);
     piece.bytes[at] =
         static_cast<char>(piece.bytes[at] ^ (random_.Next() & (at == 0 ? kTimeBits : 0xff)));

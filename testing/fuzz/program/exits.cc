@@ -13,6 +13,7 @@
 
 #include "testing/fuzz/program/heap/allocations.h"
 #include "testing/fuzz/running_input.h"
+#include "testing/fuzz/services/cluster_events.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,readability-redundant-declaration): for NDEBUG
 extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) noexcept;
@@ -84,6 +85,8 @@ bool IsHandlingLogicError() {
          (*type == typeid(std::logic_error) || *type == typeid(std::out_of_range));
 }
 
+bool HasHadExcusingFault() { return HasAllocationFailed() || HasReceivedForeignMessage(); }
+
 bool IsAbortExcused() { return InClient() && HasReasonToGiveUp() && !IsHandlingLogicError(); }
 
 [[noreturn]] void GiveUp() {
@@ -107,11 +110,11 @@ extern "C" int __wrap___cxa_atexit(void (*function)(void*), void* argument, void
 }
 
 bool HasReasonToGiveUp() {
-  return HasAllocationFailed() || RunningInput::Latest()->HasStartedHelper();
+  return HasHadExcusingFault() || RunningInput::Latest()->HasStartedHelper();
 }
 
 void CountDeliberateAbort() {
-  if (!HasAllocationFailed() && RunningInput::purpose() == RunPurpose::kInput)
+  if (!HasHadExcusingFault() && RunningInput::purpose() == RunPurpose::kInput)
     ++TheEvidence().aborts_after_helper;
 }
 

@@ -10,12 +10,12 @@ inline namespace fuzz {
 
 // What takes the place of the C library's functions.
 [[nodiscard]] Functions ExitFunctions();
-// After a failed allocation a program may end abnormally on purpose, and that ends only the input.
+// With HasReasonToGiveUp a program may end abnormally on purpose, and that ends only the input.
 [[nodiscard]] Functions AbortFunctions();
 // The same for a trap. If this returns true, the handler of that real signal must return at once.
 [[nodiscard]] bool GivesUpAtTrap(int signal, const siginfo_t& info, ucontext_t& context);
-// Whether the program may end abnormally on purpose: an allocation has failed, or it has just
-// started a helper that runs no code here.
+// Whether the program may end abnormally on purpose: an allocation has failed, a peer has sent
+// an edited or invented message, or it has just started a helper that runs no code here.
 [[nodiscard]] bool HasReasonToGiveUp();
 // Call this when such an end is taken as no finding. The summary counts those after a helper.
 void CountDeliberateAbort();

@@ -216,6 +216,7 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   WriteSeedIfRequested();
   if (g_program->target == nullptr) {
     Learn(target, &TryInputIgnoringRefusal, &TryInput);
+    target.services = ImportedServices();  // only now: learning may have loaded modules
     SearchSummary::Get().AddTarget(target);
     CompareRunOfEmptyInput(TryInput(""));
   }

@@ -23,6 +23,7 @@
 #include "testing/fuzz/program/users.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/services/cluster_events.h"
 #include "testing/fuzz/services/connections.h"
 #include "testing/fuzz/target/settling.h"
 #include "testing/fuzz/user_variables.h"
@@ -176,21 +177,22 @@ class ProgramClient : public Client {
   }
 
   void BeginInput(RunningInput& input) final {
-    input.host().service().OnClusterChange(&UpdateClusterView);
     leaks_.reset();
     g_has_tried_all_handlers = false;
     ResetServices();
     BeginAllocations(input.extras().failing_allocations);
     ResetStandardStreams();
   }
-  void SetUp(VirtualHost& host) override {
-    host.descriptors().Inherit(FreshProcess::Current()->inherited());
+  void SetUp(VirtualHost& host) final {
+    if (NeedsClusterKeys()) FollowMembership();
+    SetUpProcess(host);
   }
   void Run(RunningInput& input) final {
     if (RunningInput::purpose() == RunPurpose::kLeaks) {
       leaks_.emplace(input.plan(), input.first_keys(),
                      static_cast<char*>(__builtin_frame_address(0)));
     }
+    BeginClusterActions(input.extras().cluster_actions);
     ResetForksForInput(input.host());
     input.CallRun();
     ExitProcess(0);
@@ -226,6 +228,9 @@ class ProgramClient : public Client {
   }
 
  private:
+  virtual void SetUpProcess(VirtualHost& host) {
+    host.descriptors().Inherit(FreshProcess::Current()->inherited());
+  }
   virtual void Stop(RunningInput& input) { Terminate(input); }
   void ProbeLeaks(RunningInput& input);
 
@@ -248,6 +253,7 @@ void ProgramClient::ProbeLeaks(RunningInput& input) {
     length_ns = std::max(length_ns, *step.after_ns);
     host.OtherStep(step);
   }
+  length_ns = std::max(length_ns, RepeatClusterActions(input.extras().cluster_actions));
   host.CallAt(host.Now() + length_ns + input.target().quiet_ns,
               [this, &input] { ProbeLeaks(input); });
 }
@@ -256,12 +262,12 @@ class ProgramWithTarget final : public ProgramClient {
  public:
   void Prepare(const FuzzTarget& target) override { settling_.Prepare(target); }
   [[nodiscard]] size_t CountThreads() const override { return settling_.CountThreads(); }
-  void SetUp(VirtualHost& host) override { Settling::SetHandlers(host); }
   [[nodiscard]] std::string_view Advice(RunningInput& input, EndingKind ending) const override {
     return Settling::Advice(input, ending);
   }
 
  private:
+  void SetUpProcess(VirtualHost& host) override { Settling::SetHandlers(host); }
   void Stop(RunningInput& input) override { settling_.EndPlan(input); }
 
   Settling settling_{{.before = &FreshProcess::RestoreThread, .after = &TerminateLater}};

@@ -57,6 +57,14 @@ class DistinctFindings {
   std::atomic<uint64_t> unlisted_ = 0;
 };
 
+// See callbacks.h.
+struct RegisteredCallback {
+  std::atomic<uint64_t> hash = 0;  // of the place; 0: the entry is free
+  std::atomic<bool> is_reached = false;
+  FixedText<64> role;
+  FixedText<1024> place;  // see OffsetAndFileOf
+};
+
 class Evidence {
  public:
   // Only the first one is kept.
@@ -75,6 +83,7 @@ class Evidence {
   std::atomic<bool> has_blind_call = false;
   FixedText<256> blind_call;  // the first call without counters in a file that has some
   DistinctFindings distinct_findings;
+  std::array<RegisteredCallback, 64> callbacks;
 
   // For missed_code.h.
   FixedText<128> failed_start;  // how the run without faults has ended, if that was an error

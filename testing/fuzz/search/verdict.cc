@@ -9,6 +9,7 @@
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/refusal.h"
+#include "testing/fuzz/search/callbacks.h"
 #include "testing/fuzz/search/input_use.h"
 #include "testing/fuzz/search/missed_code.h"
 #include "testing/fuzz/search/search_summary.h"
@@ -87,6 +88,7 @@ void PrintSummary() {
   const SearchSummary& summary = SearchSummary::Get();
   const Evidence& all = TheEvidence();
   summary.Print();
+  PrintUnreachedCallbacks(IsStartedByEngine() ? CallbackNames::kOffsets : CallbackNames::kSource);
   if (all.aborts_after_helper > 0) {
     Say("warning: " + std::to_string(all.aborts_after_helper) +
         " of the inputs aborted after starting a command or a child, which runs no code here");

@@ -5,8 +5,10 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "sim/host/machine/virtual_host.h"
 #include "sim/injection/caller.h"
 #include "testing/fuzz/services/connections.h"
+#include "testing/fuzz/services/cpg_groups.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -52,7 +54,8 @@ void DescribeKnetLinks(const ListedNode& node, corosync_cfg_node_status_v1& stat
   for (const auto& [number, own] : LocalNode().links) {
     if (!node.links.contains(number) || (is_local && number > 0)) continue;
     corosync_knet_link_status_v1& link = status.link_status[number];
-    link.enabled = link.connected = 1;
+    link.enabled = 1;
+    link.connected = status.reachable;
     link.mtu = mtu;
     own.address.copy(link.src_ipaddr, CFG_MAX_HOST_LEN - 1);
     node.links.at(number).address.copy(link.dst_ipaddr, CFG_MAX_HOST_LEN - 1);
@@ -61,7 +64,8 @@ void DescribeKnetLinks(const ListedNode& node, corosync_cfg_node_status_v1& stat
 
 // corosync gives the other node's address as the source.
 void DescribeUdpLink(const ListedNode& node, corosync_knet_link_status_v1& link) {
-  link.enabled = link.connected = 1;
+  link.enabled = 1;
+  link.connected = TheCluster().IsMember(node.id) ? 1 : 0;
   link.mtu = 1410;
   node.links.begin()->second.address.copy(link.src_ipaddr, CFG_MAX_HOST_LEN - 1);
 }
@@ -77,19 +81,20 @@ cs_error_t GetNodeStatus(std::string_view function, uint64_t handle, uint32_t id
     status.version = version;
     status.nodeid = id;
     if (node == nullptr) return CS_OK;
-    status.reachable = 1;
+    status.reachable = TheCluster().IsMember(id) ? 1 : 0;
     UsesKnet() ? DescribeKnetLinks(*node, status) : DescribeUdpLink(*node, status.link_status[0]);
     return CS_OK;
   });
 }
 
-// With knet there is a character for each node: n for this one, 3 if it is connected, and d if it
-// lacks the link.
+// With knet there is a character for each node: n for this one, 3 if it is connected, 1 if it is
+// not, and d if it does not have the link.
 std::string StatusOfLink(int number) {
   if (!UsesKnet()) return "OK";
   std::string status;
-  for (const ListedNode& node : TheCluster().nodes)
-    status += node.id == TheCluster().local_id ? 'n' : node.links.contains(number) ? '3' : 'd';
+  for (const ListedNode& node : TheCluster().nodes) {
+    status += node.id == TheCluster().local_id ? 'n' : !node.links.contains(number) ? 'd' : TheCluster().IsMember(node.id) ? '3' : '1';
+  }
   return status;
 }
 
@@ -107,13 +112,36 @@ cs_error_t GetRingStatus(char**& names, char**& states, unsigned& count) {
   return CS_OK;
 }
 
+cs_error_t OpenCfg(std::string_view function, uint64_t* handle, corosync_cfg_callbacks_t given) {
+  return OpenConnection(function, handle, given,
+                        {CMAPSIM_NAMED(given, corosync_cfg_shutdown_callback)});
+}
+
+// The corosync of that node exits.
+cs_error_t KillNode(uint32_t id) {
+  if (!TheCluster().IsMember(id)) return CS_ERR_NOT_EXIST;
+  if (id == TheCluster().local_id) {
+    ShutDownService();
+    return CS_OK;
+  }
+  // The other nodes notice that when the token is lost.
+  const Nanos token_ns = TheKeys().Number("runtime.config.totem.token") * kMillisecond;
+  SetServiceTimer(g_host->Now() + token_ns, [id] {
+    UpdateMembership();
+    if (!TheCluster().IsMember(id)) return;
+    EndProcessesOfNode(id);
+    ChangeMembers({id}, {});
+  });
+  return CS_OK;
+}
+
 }  // namespace
 
 Functions CfgFunctions() {
   return {
       CMAPSIM_COMMON_CALLS(corosync_cfg),
-      CMAPSIM_SERVED(corosync_cfg_initialize, (auto handle, auto),
-                     OpenConnection(function, handle, {})),
+      CMAPSIM_SERVED(corosync_cfg_initialize, (auto handle, auto given),
+                     OpenCfg(function, handle, given == nullptr ? corosync_cfg_callbacks_t() : *given)),
       CMAPSIM_ASKED(corosync_cfg_local_get, (auto handle, auto id),
                     StoreAnswer(id, TheCluster().local_id)),
       CMAPSIM_ASKED(corosync_cfg_get_node_addrs,
@@ -124,9 +152,10 @@ Functions CfgFunctions() {
       CMAPSIM_ASKED(corosync_cfg_ring_status_get,
                     (auto handle, auto names, auto states, auto count),
                     GetRingStatus(*names, *states, *count)),
-      // Tracking does nothing, because the simulated cluster never gets a request to shut down.
-      CMAPSIM_ASKED(corosync_cfg_trackstart, (auto handle, auto), CS_OK),
-      CMAPSIM_ASKED(corosync_cfg_trackstop, (auto handle), CS_OK),
+      CMAPSIM_SERVED(corosync_cfg_kill_node, (auto handle, auto id, auto reason),
+                     std::strlen(reason) >= CS_MAX_NAME_LENGTH
+                         ? CS_ERR_NAME_TOO_LONG
+                         : SendRequest(function, handle, [=](auto&) { return KillNode(id); })),
   };
 }
 

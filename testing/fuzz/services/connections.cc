@@ -12,18 +12,19 @@
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
+#include "testing/fuzz/services/cpg_groups.h"
+#include "testing/fuzz/services/shutdown.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
 constexpr uint64_t kFirstHandle = uint64_t{0x6b8b4567} << 32;
-constexpr uint64_t kRingStep = 4;
 
 std::deque<ServiceConnection> g_connections;
-std::optional<ClusterView> g_cluster;  // made when it is needed
-QuorumDevice g_device;
-constinit uint64_t g_ring = 0;
+constinit unsigned g_passing_requests = 0;
+constinit unsigned g_refused_requests = 0;
+constinit UsedServices g_imported;
 constinit bool g_needs_cluster_keys = false;
 
 std::string_view ServiceOf(std::string_view function) {
@@ -50,6 +51,30 @@ cs_error_t WithConnection(std::string_view function, uint64_t handle, const auto
     return connection.is_finalized || connection.service != ServiceOf(function) ? CS_ERR_BAD_HANDLE
                                                                                 : body(connection);
   });
+}
+
+// The list has the requests with CS_LIB_FLOW_CONTROL_REQUIRED whose library returns that error.
+bool IsRefused(std::string_view function) {
+  constexpr std::string_view kRefusable[] = {"cpg_join",
+                                             "cpg_leave",
+                                             "cpg_mcast_joined",
+                                             "corosync_cfg_kill_node",
+                                             "corosync_cfg_ring_status_get",
+                                             "corosync_cfg_trackstart",
+                                             "corosync_cfg_trackstop",
+                                             "corosync_cfg_try_shutdown"};
+  RunningInput& input = *RunningInput::Current();
+  if (g_refused_requests == 0 || !input.MayInject() || std::ranges::count(kRefusable, function) == 0)
+    return false;
+  if (g_passing_requests > 0) {
+    --g_passing_requests;
+    return false;
+  }
+  --g_refused_requests;
+  input.NoteInjection();
+  input.RecordFactOutsidePlan("corosync has refused " + std::string(function) +
+                              " with CS_ERR_TRY_AGAIN");
+  return true;
 }
 
 void CloseIfUnused(ServiceConnection& connection) {
@@ -110,60 +135,37 @@ bool NamesKeyOfVotequorum(const LoadedFile& file) {
 
 }  // namespace
 
-const KeyReader& TheKeys() {
-  static const auto* const keys =
-      new KeyReader([](std::string_view key) { return g_host->service().maps().Peek(key); });
-  return *keys;
-}
-
-const ClusterView& TheCluster() {
-  if (!g_cluster) {
-    g_cluster = ReadCluster(TheKeys());
-    g_ring += kRingStep;
-    g_cluster->ring = g_ring;
-  }
-  return *g_cluster;
-}
-
-QuorumDevice& TheDevice() { return g_device; }
-
 std::deque<ServiceConnection>& ServiceConnections() { return g_connections; }
 
 void ServiceConnection::Send(EventSocket::Event event, Nanos delay_ns) const {
-  if (IsAlive()) socket->Send(std::move(event), delay_ns);
+  if (IsAlive()) socket->Send(std::move(event), TimeUntilSynchronised() + delay_ns);
 }
 
 void ResetServices() {
   g_connections.clear();
-  g_cluster.reset();
-  g_ring = 1;
-  g_device = {};
+  g_passing_requests = g_refused_requests = 0;
+  ResetMembership();
+  ResetGroups();
+  ResetShutdown();
 }
 
-void UpdateClusterView() {
-  const std::optional<ClusterView> before = std::exchange(g_cluster, {});
-  const bool is_alive = g_host->service().alive();
-  if (before && is_alive && TheCluster().ids == before->ids) {
-    g_cluster->ring = g_ring = before->ring;
-    return;
-  }
-  if (!is_alive) g_device = {};
-  g_device.ExtendDeadlineForNewRing(TheKeys());
+void EndConnections() {
   for (ServiceConnection& connection : g_connections) {
-    if (!connection.IsAlive()) continue;
-    if (!is_alive) {
-      connection.socket->End();
-    } else if (before && connection.on_members) {
-      connection.on_members(before->ids);
-    }
+    if (connection.IsAlive()) connection.socket->End();
   }
+  CancelShutdown();
+}
+
+void RefuseRequests(unsigned passing, unsigned count) {
+  g_passing_requests = passing;
+  g_refused_requests = count;
 }
 
 cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
-                          const void* context) {
+ NamedCallbacks callbacks, const void* context) {
   return ServeAsHostCall(function, [&] {
     if (!g_host->service().alive()) return CS_ERR_LIBRARY;
-    static_cast<void>(TheCluster());
+    FollowMembership();
     if (g_connections.empty()) {
       RunningInput::Current()->RecordFactOutsidePlan(
           "the program has used cfg, CPG or quorum, which `cmapsim run` serves only with "
@@ -180,6 +182,7 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
     // The handle is inverted, because libcmap may have one with the same number.
     RecordOpened(HandleKind::kConnection, ~connection.handle, 0, g_caller_of_service);
+    for (const auto& [field, callback] : callbacks) RecordCallbackRegistered(field, callback);
     connection.state = std::move(state);
     connection.context = context;
     AddLeakCheckRoot(context);
@@ -189,7 +192,10 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
 
 cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer) {
   return WithConnection(function, handle, [&](ServiceConnection& connection) {
-    return connection.IsAlive() ? answer(connection) : CS_ERR_LIBRARY;
+    while (connection.IsAlive() && TimeUntilSynchronised() > 0)
+      g_host->waits().Sleep(g_host->Now() + TimeUntilSynchronised(), function.data());
+    if (!connection.IsAlive()) return CS_ERR_LIBRARY;
+    return IsRefused(function) ? CS_ERR_TRY_AGAIN : answer(connection);
   });
 }
 
@@ -216,8 +222,8 @@ cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
   return WithConnection(function, handle, [](ServiceConnection& connection) {
     const bool is_request = connection.service == "cpg";
     const cs_error_t result = is_request && !connection.IsAlive() ? CS_ERR_LIBRARY : CS_OK;
-    if (is_request) connection.on_members = nullptr;
     connection.is_finalized = true;
+    if (connection.service == "corosync" && connection.IsAlive()) StopTrackingShutdown(connection);
     RecordClosed(HandleKind::kConnection, ~connection.handle, 0);
     CloseIfUnused(connection);
     return result;
@@ -257,10 +263,13 @@ extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, soc
 void ServeOtherServices(const LoadedFile& file) {
   Functions served = NameFunctions();
   served["getsockopt"] = Address(&__wrap_getsockopt);
-  for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
+  for (Functions more : {CfgFunctions(), ShutdownFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
   for (const std::string_view name : file.Imports()) {
     if (!IsOfServedLibrary(name)) continue;
     g_needs_cluster_keys = true;
+    (name.starts_with("cpg_")             ? g_imported.cpg
+     : name.starts_with("corosync_cfg_") ? g_imported.cfg
+                                         : g_imported.quorum) = true;
     if (served.contains(name)) continue;
     if (std::ranges::count(g_unserved, name) == 0) g_unserved.push_back(name);
     served[name] = Address(kRefusals.at(std::ranges::find(g_unserved, name) - g_unserved.begin()));
@@ -270,6 +279,8 @@ void ServeOtherServices(const LoadedFile& file) {
 }
 
 bool NeedsClusterKeys() { return g_needs_cluster_keys; }
+
+UsedServices ImportedServices() { return g_imported; }
 
 }  // namespace fuzz
 }  // namespace cmapsim

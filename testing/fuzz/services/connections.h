@@ -1,5 +1,5 @@
-// What cfg, CPG, quorum and votequorum share in a fuzzer of cmapsim-cc. They answer as in one
-// healthy cluster of the nodelist's nodes, in place of their libraries' functions.
+// What cfg, CPG, quorum and votequorum share in a fuzzer of cmapsim-cc. They answer from the
+// model of membership.h, in place of their libraries' functions.
 //
 //   CMAPSIM_ASKED(cpg_local_get, (auto handle, auto id), StoreAnswer(id, TheCluster().local_id))
 #pragma once
@@ -9,22 +9,21 @@
 #include <any>
 #include <deque>
 #include <functional>
+#include <initializer_list>
 #include <list>
 #include <string>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
-#include "testing/fuzz/inputs/cluster_view.h"
+#include "testing/fuzz/inputs/fuzz_target.h"
 #include "testing/fuzz/loaded_file.h"
+#include "testing/fuzz/search/callbacks.h"
 #include "testing/fuzz/services/event_socket.h"
-#include "testing/fuzz/services/quorum_device.h"
+#include "testing/fuzz/services/membership.h"
 
 namespace cmapsim {
 inline namespace fuzz {
-
-[[nodiscard]] const KeyReader& TheKeys();  // as the service has them now
-[[nodiscard]] const ClusterView& TheCluster();
-[[nodiscard]] QuorumDevice& TheDevice();
 
 struct ServiceConnection {
   // Queues a call of a callback.
@@ -36,8 +35,7 @@ struct ServiceConnection {
   uint64_t handle = 0;
   std::any state;  // of that service
   const void* context = nullptr;
-  // Is called when the members have changed, with those from before. It may be empty.
-  std::function<void(const std::vector<uint32_t>& before)> on_members;
+  bool is_tracking = false;
   int fd = -1;  // -1 once cmapsim has closed it
   EventSocket* socket = nullptr;
   bool is_finalized = false;
@@ -57,9 +55,22 @@ cs_error_t StoreAnswer(T* out, std::type_identity_t<T> value) {
   return CS_OK;
 }
 
+// Calls a callback of the program, unless it is null.
+template <typename Callback, typename... Arguments>
+void CallBack(Callback* callback, Arguments... arguments) {
+  if (callback == nullptr) return;
+  RecordCallbackReached(Address(callback));
+  callback(arguments...);
+}
+
+// A callback, with the name of its field in corosync's header.
+using NamedCallbacks = std::initializer_list<std::pair<std::string_view, const void*>>;
+#define CMAPSIM_NAMED(callbacks, field) \
+  { #field, Address((callbacks).field) }
+
 // Each `function` is the name of a library's function, and begins with that of its service.
 cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
-                          const void* context = nullptr);
+ NamedCallbacks callbacks, const void* context = nullptr);
 // A request. It fails if the service has died since the connection was made.
 cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer);
 // A call that the library answers itself, and so also after the death of the service.
@@ -74,8 +85,11 @@ cs_error_t SetContext(std::string_view function, uint64_t handle, const void* co
 // The connections of this input, including the closed ones.
 [[nodiscard]] std::deque<ServiceConnection>& ServiceConnections();
 void ResetServices();
-// Call this after a reload, and when the service has died.
-void UpdateClusterView();
+// The service has died.
+void EndConnections();
+// Of the next requests that corosync refuses while it synchronises or is overloaded, `passing` are
+// served, and then `count` get CS_ERR_TRY_AGAIN.
+void RefuseRequests(unsigned passing, unsigned count);
 
 // The return address of the latest call of these services.
 inline constinit const void* g_caller_of_service = nullptr;
@@ -117,6 +131,7 @@ void ServeOtherServices(const LoadedFile& file);
 // Whether one of those files uses these services, or names a key of votequorum. The program then
 // gets the first keys of inputs/cluster_keys.h.
 [[nodiscard]] bool NeedsClusterKeys();
+[[nodiscard]] UsedServices ImportedServices();
 
 }  // namespace fuzz
 }  // namespace cmapsim

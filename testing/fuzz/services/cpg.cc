@@ -1,13 +1,17 @@
-// The service CPG: see connections.h. The program is the only process in its groups.
+// The service CPG: see connections.h.
 #include <corosync/cpg.h>
 #include <sys/uio.h>
 
 #include <algorithm>
 #include <map>
+#include <tuple>
+#include <utility>
 
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/tasks/signals.h"
+#include "testing/fuzz/running_input.h"
 #include "testing/fuzz/services/connections.h"
+#include "testing/fuzz/services/cpg_groups.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -17,6 +21,9 @@ namespace {
 constexpr uint32_t kLongestAtomicMessage = (1 << 20) - 1024;
 // A join, a leave or a message comes back after a rotation of the token.
 constexpr Nanos kRotation = 100 * kMicrosecond;
+
+std::deque<Group> g_groups;
+NodeIds g_restarted;
 
 struct CpgState {
   cpg_model_v1_data_t model;
@@ -52,32 +59,74 @@ std::vector<const CpgState*> ConnectionsInGroup(const cpg_name* group) {
   return found;
 }
 
+Group* FindGroup(const cpg_name& name) {
+  const auto at = std::ranges::find_if(
+      g_groups, [&name](const Group& each) { return each.name && IsSameGroup(*each.name, name); });
+  return at == g_groups.end() ? nullptr : &*at;
+}
+
+// corosync keeps all processes in this order.
+constexpr auto kByNodeAndPid = [](const auto& each) { return std::pair(each.nodeid, each.pid); };
+
+Processes MembersOfGroup(const cpg_name& name) {
+  const Group* const group = FindGroup(name);
+  Processes members = group == nullptr ? Processes() : group->peers;
+  if (std::ranges::any_of(ConnectionsInGroup(&name), &CpgState::is_member))
+    members.push_back(OwnAddress(CPG_REASON_UNDEFINED));
+  std::ranges::sort(members, {}, kByNodeAndPid);
+  for (cpg_address& member : members) member.reason = CPG_REASON_UNDEFINED;
+  return members;
+}
+
+// The connection that is a member of the group, or null.
+ServiceConnection* MemberOf(const Group& group) {
+  for (ServiceConnection& each : ServiceConnections()) {
+    const auto* const state = std::any_cast<CpgState>(&each.state);
+    if (state != nullptr && state->is_member && each.IsAlive() && !each.is_finalized && group.name &&
+        IsSameGroup(*state->group, *group.name))
+      return &each;
+  }
+  return nullptr;
+}
+
 void SendTotemConfchg(ServiceConnection& to) {
-  const auto notify = StateOf(to).model.cpg_totem_confchg_fn;
-  to.Send([notify, &to, view = TheCluster()] {
-    if (notify != nullptr)
-      notify(to.handle, {view.ids[0], view.ring}, view.ids.size(), view.ids.data());
+  to.Send([&to, ids = TheCluster().members, ring = TheCluster().ring] {
+    CallBack(StateOf(to).model.cpg_totem_confchg_fn, to.handle, cpg_ring_id{ids[0], ring},
+             ids.size(), ids.data());
   });
 }
 
 cs_error_t OpenCpg(std::string_view function, uint64_t* handle, cpg_model_v1_data_t model,
                    void* context) {
   if ((model.flags & ~CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF) != 0) return CS_ERR_INVALID_PARAM;
-  const cs_error_t result = OpenConnection(function, handle, CpgState{model}, context);
-  if (result == CS_OK)
-    ServiceConnections().back().on_members = [&to = ServiceConnections().back()](auto&) {
-      SendTotemConfchg(to);
-    };
-  return result;
+  return OpenConnection(function, handle, CpgState{model},
+                        {CMAPSIM_NAMED(model, cpg_deliver_fn), CMAPSIM_NAMED(model, cpg_confchg_fn),
+                         CMAPSIM_NAMED(model, cpg_totem_confchg_fn)},
+                        context);
 }
 
-void SendGroupConfchg(ServiceConnection& to, const cpg_name& group, cpg_reason_t reason) {
-  const size_t joins = reason == CPG_REASON_JOIN ? 1 : 0;
-  const auto notify = [=, &to, member = OwnAddress(CPG_REASON_UNDEFINED), me = OwnAddress(reason)] {
-    if (const cpg_confchg_fn_t callback = StateOf(to).model.cpg_confchg_fn)
-      callback(to.handle, &group, &member, joins, &me, 1 - joins, &me, joins);
+void SendGroupConfchg(ServiceConnection& to, const cpg_name& group, Processes left,
+                      Processes joined, Nanos delay_ns) {
+  auto notify = [=, &to, members = MembersOfGroup(group)] {
+    // libcpg passes arrays also for empty lists.
+    const cpg_address none = {};
+    const auto data = [&none](const Processes& list) { return list.empty() ? &none : list.data(); };
+    CallBack(StateOf(to).model.cpg_confchg_fn, to.handle, &group, data(members), members.size(),
+             data(left), left.size(), data(joined), joined.size());
   };
-  to.Send(notify, kRotation);
+  to.Send(std::move(notify), delay_ns);
+}
+
+// Moves the processes that `moves` selects to the other list, and returns them with that reason.
+Processes MoveProcesses(Processes& from, Processes& to, cpg_reason_t reason, const auto& moves) {
+  Processes moved;
+  for (const cpg_address& each : from) {
+    if (moves(each.nodeid)) moved.push_back({each.nodeid, each.pid, reason});
+  }
+  std::erase_if(from, [&moves](const cpg_address& each) { return moves(each.nodeid); });
+  std::ranges::sort(moved, {}, kByNodeAndPid);
+  to.insert(to.end(), moved.begin(), moved.end());
+  return moved;
 }
 
 // After a leave, corosync answers a join of another group with CS_ERR_BUSY, and libcpg repeats it
@@ -89,7 +138,11 @@ cs_error_t Join(ServiceConnection& of, const cpg_name& group) {
   state.has_left = false;
   state.is_member = true;
   state.joined_at = g_host->injector().calls();
-  SendGroupConfchg(of, group, CPG_REASON_JOIN);
+  if (FindGroup(group) == nullptr) {
+    const auto unnamed = std::ranges::find_if(g_groups, [](const Group& each) { return !each.name; });
+    (unnamed == g_groups.end() ? g_groups.emplace_back() : *unnamed).name = group;
+  }
+  SendGroupConfchg(of, group, {}, {OwnAddress(CPG_REASON_JOIN)}, kRotation);
   if (std::exchange(state.model.flags, 0) != 0) SendTotemConfchg(of);
   return CS_OK;
 }
@@ -98,8 +151,16 @@ cs_error_t Leave(ServiceConnection& of, const cpg_name& group) {
   CpgState& state = StateOf(of);
   if (!state.group || std::exchange(state.has_left, true)) return CS_ERR_NOT_EXIST;
   state.is_member = !IsSameGroup(*state.group, group);
-  if (!state.is_member) SendGroupConfchg(of, group, CPG_REASON_LEAVE);
+  if (!state.is_member) SendGroupConfchg(of, group, {OwnAddress(CPG_REASON_LEAVE)}, {}, kRotation);
   return CS_OK;
+}
+
+// Keeps the latest messages, for peers to copy.
+void Remember(const std::string& message, std::vector<std::string>& sent) {
+  constexpr size_t kMostRemembered = 16;
+  if (RunningInput::Current()->extras().cluster_actions.empty()) return;
+  if (sent.size() == kMostRemembered) sent.erase(sent.begin());
+  sent.push_back(message);
 }
 
 // Sending takes time, as on a gigabit link, so that a program can send until a timer stops it.
@@ -114,10 +175,10 @@ cs_error_t Multicast(ServiceConnection& of, std::span<const iovec> parts) {
     std::string message;
     for (const iovec& part : parts)
       message.append(static_cast<const char*>(part.iov_base), part.iov_len);
+    Remember(message, FindGroup(*state.group)->sent);
     auto deliver = [&of, group = *state.group, id = TheCluster().local_id,
                     message = std::move(message)]() mutable {
-      if (const cpg_deliver_fn_t callback = StateOf(of).model.cpg_deliver_fn)
-        callback(of.handle, &group, id, kClientPid, message.data(), message.size());
+      CallBack(StateOf(of).model.cpg_deliver_fn, of.handle, &group, id, kClientPid, message.data(), message.size());
     };
     of.Send(std::move(deliver), sending_ns + kRotation);
   } else if (size > kLongestAtomicMessage) {
@@ -129,9 +190,9 @@ cs_error_t Multicast(ServiceConnection& of, std::span<const iovec> parts) {
 
 cs_error_t GetMembers(const cpg_name& group, cpg_address* members, int* count) {
   if (members == nullptr || count == nullptr) return CS_ERR_INVALID_PARAM;
-  *count =
-      static_cast<int>(std::ranges::count(ConnectionsInGroup(&group), true, &CpgState::is_member));
-  std::fill_n(members, *count, OwnAddress(CPG_REASON_UNDEFINED));
+  const Processes all = MembersOfGroup(group);
+  *count = static_cast<int>(all.size());
+  std::ranges::copy(all, members);
   return CS_OK;
 }
 
@@ -142,11 +203,26 @@ cs_error_t BeginIteration(ServiceConnection& of, cpg_iteration_type_t type, cons
     return CS_ERR_INVALID_PARAM;
   CpgState& state = StateOf(of);
   *out = of.handle + (++state.iterations_begun << 32);  // the low 32 bits are the connection
-  auto& rest = state.iterations[*out];
-  const cpg_address member =
-      type == CPG_ITERATION_NAME_ONLY ? cpg_address() : OwnAddress(CPG_REASON_UNDEFINED);
+  std::vector<cpg_iteration_description_t> all;
   for (const CpgState* const each : ConnectionsInGroup(group)) {
-    if (each->is_member) rest.push_back({*each->group, member.nodeid, member.pid});
+    if (each->is_member) all.push_back({*each->group, TheCluster().local_id, kClientPid});
+  }
+  for (const Group& each : g_groups) {
+    if (!each.name || (group != nullptr && !IsSameGroup(*each.name, *group))) continue;
+    for (const cpg_address& peer : each.peers) all.push_back({*each.name, peer.nodeid, peer.pid});
+  }
+  std::ranges::stable_sort(all, {}, kByNodeAndPid);
+  // corosync puts a new group first, and a further process right behind the first of its group.
+  auto& rest = state.iterations[*out];
+  for (const cpg_iteration_description_t& one : all) {
+    const auto first = std::find_if(rest.rbegin(), rest.rend(), [&one](const auto& other) {
+      return IsSameGroup(one.group, other.group);
+    });
+    if (first == rest.rend()) {
+      rest.push_back(type == CPG_ITERATION_NAME_ONLY ? cpg_iteration_description_t{one.group, 0, 0} : one);
+    } else if (type != CPG_ITERATION_NAME_ONLY) {
+      rest.insert(first.base() - 1, one);
+    }
   }
   return CS_OK;
 }
@@ -190,6 +266,54 @@ cs_error_t EndIteration(std::string_view function, cpg_iteration_handle_t iterat
             }))
 
 }  // namespace
+
+std::deque<Group>& TheGroups() { return g_groups; }
+
+void ResetGroups() {
+  g_groups.clear();
+  g_restarted.clear();
+}
+
+void EndProcessesOfNode(uint32_t id) { g_restarted.push_back(id); }
+
+void AnnounceGroupChange(const Group& group, const Processes& left, const Processes& joined) {
+  ServiceConnection* const to = MemberOf(group);
+  if (to != nullptr && left.size() + joined.size() > 0)
+    SendGroupConfchg(*to, *group.name, left, joined, 0);
+}
+
+// The message has a block of its exact size, so that the sanitizer sees a read beyond its end.
+void DeliverToGroup(const Group& group, const cpg_address& sender, const std::string& message,
+                    void (*on_delivery)()) {
+  ServiceConnection* const to = MemberOf(group);
+  if (to == nullptr) return;
+  std::vector<char> bytes(std::max<size_t>(message.size(), 1));
+  std::ranges::copy(message, bytes.begin());
+  to->Send([=, name = *group.name, size = message.size(), bytes = std::move(bytes)]() mutable {
+    on_delivery();
+    CallBack(StateOf(*to).model.cpg_deliver_fn, to->handle, &name, sender.nodeid, sender.pid,
+             bytes.data(), size);
+  });
+}
+
+// cpg_sync_activate: first all that have left, then all that have joined, and then the ring.
+void SynchroniseGroups(const RingChange& change) {
+  const auto is_member = [](uint32_t id) { return TheCluster().IsMember(id); };
+  const auto has_left = [&](uint32_t id) { return !is_member(id) || std::ranges::count(change.left, id) > 0; };
+  for (Group& group : g_groups) {
+    AnnounceGroupChange(group, MoveProcesses(group.peers, group.unreachable, CPG_REASON_NODEDOWN, has_left), {});
+    std::erase_if(group.unreachable, [](const cpg_address& each) { return std::ranges::count(g_restarted, each.nodeid) > 0; });
+  }
+  g_restarted.clear();
+  for (Group& group : g_groups) {
+    Processes joined = MoveProcesses(group.unreachable, group.peers, CPG_REASON_NODEUP, is_member);
+    std::ranges::reverse(joined);
+    AnnounceGroupChange(group, {}, joined);
+  }
+  for (ServiceConnection& each : ServiceConnections()) {
+    if (each.service == "cpg" && !each.is_finalized) SendTotemConfchg(each);
+  }
+}
 
 Functions CpgFunctions() {
   using Model = cpg_model_v1_data_t;

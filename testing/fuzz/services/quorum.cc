@@ -1,8 +1,11 @@
-// The services quorum and votequorum: see connections.h. The cluster is always quorate.
+// The services quorum and votequorum: see connections.h.
 #include <corosync/quorum.h>
 #include <corosync/votequorum.h>
 
 #include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
 
 #include "testing/fuzz/services/connections.h"
 
@@ -10,71 +13,114 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-using NodeIds = std::vector<uint32_t>;
+struct VotequorumState {
+  votequorum_callbacks_t callbacks;
+  uint64_t context = 0;  // of votequorum_trackstart
+};
 
-NodeIds NodeIdsExcept(NodeIds ids, const NodeIds& others) {
-  std::erase_if(ids, [&others](uint32_t id) { return std::ranges::count(others, id) > 0; });
-  return ids;
+void ForEachTracker(std::string_view service, const auto& send) {
+  for (ServiceConnection& each : ServiceConnections()) {
+    if (each.is_tracking && each.IsAlive() && each.service == service) send(each);
+  }
 }
 
-void SendQuorum(ServiceConnection& to, const NodeIds& before) {
-  NodeIds ids = TheCluster().ids;
-  const quorum_ring_id ring = {ids[0], TheCluster().ring};
-  if (const auto* const old = std::any_cast<quorum_notification_fn_t>(&to.state)) {
-    return to.Send([=, &to]() mutable {
-      if (*old != nullptr) (*old)(to.handle, 1, ring.seq, ids.size(), ids.data());
-    });
-  }
-  const auto model = std::any_cast<quorum_model_v1_data_t>(to.state);
-  to.Send([=, &to, joined = NodeIdsExcept(ids, before), left = NodeIdsExcept(before, ids)] {
-    if (model.nodelist_notify_fn == nullptr) return;
-    model.nodelist_notify_fn(to.handle, ring, ids.size(), ids.data(), joined.size(), joined.data(),
-                             left.size(), left.data());
+quorum_ring_id CurrentRing() { return {TheCluster().members[0], TheCluster().ring}; }
+
+// Only the model V1 has this event.
+void SendQuorumNodelist(ServiceConnection& to, const RingChange& change) {
+  const auto* const model = std::any_cast<quorum_model_v1_data_t>(&to.state);
+  if (model == nullptr) return;
+  to.Send([=, &to, ring = CurrentRing(), ids = TheCluster().members] {
+    CallBack(model->nodelist_notify_fn, to.handle, ring, ids.size(), ids.data(),
+             change.joined.size(), change.joined.data(), change.left.size(), change.left.data());
   });
-  to.Send([=, &to] {
-    if (model.quorum_notify_fn != nullptr)
-      model.quorum_notify_fn(to.handle, 1, ring, ids.size(), ids.data());
+}
+
+void SendQuorum(ServiceConnection& to) {
+  to.Send([&to, is_quorate = TheVotes().is_quorate(), ring = CurrentRing(),
+           ids = TheCluster().members]() mutable {
+    if (const auto* const old = std::any_cast<quorum_notification_fn_t>(&to.state))
+      return CallBack(*old, to.handle, is_quorate, ring.seq, ids.size(), ids.data());
+    CallBack(std::any_cast<quorum_model_v1_data_t&>(to.state).quorum_notify_fn, to.handle,
+             is_quorate, ring, ids.size(), ids.data());
+  });
+}
+
+VotequorumState& VotesStateOf(ServiceConnection& connection) {
+  return std::any_cast<VotequorumState&>(connection.state);
+}
+
+void SendVotequorumNodelist(ServiceConnection& to, uint64_t context) {
+  to.Send([=, &to, ring = CurrentRing(), ids = TheCluster().members]() mutable {
+    CallBack(VotesStateOf(to).callbacks.votequorum_nodelist_notify_fn, to.handle, context,
+             votequorum_ring_id_t{ring.nodeid, ring.seq}, ids.size(), ids.data());
   });
 }
 
 void SendVotes(ServiceConnection& to, uint64_t context) {
-  const auto given = std::any_cast<votequorum_callbacks_t>(to.state);
-  NodeIds ids = TheCluster().ids;
   std::vector<votequorum_node_t> nodes;
-  for (const uint32_t id : ids) nodes.push_back({id, VOTEQUORUM_NODESTATE_MEMBER});
+  for (const Votequorum::Node& node : TheVotes().nodes()) {
+    const uint32_t state = node.is_member ? VOTEQUORUM_NODESTATE_MEMBER : VOTEQUORUM_NODESTATE_DEAD;
+    nodes.push_back({node.id, state});
+  }
   if (!TheDevice().name().empty()) nodes.push_back({VOTEQUORUM_QDEVICE_NODEID, 0});
-  to.Send(
-      [=, &to, notify = given.votequorum_nodelist_notify_fn, ring = TheCluster().ring]() mutable {
-        if (notify != nullptr) notify(to.handle, context, {ids[0], ring}, ids.size(), ids.data());
-      });
-  to.Send([=, &to, notify = given.votequorum_quorum_notify_fn]() mutable {
-    if (notify != nullptr) notify(to.handle, context, 1, nodes.size(), nodes.data());
+  to.Send([=, &to, is_quorate = TheVotes().is_quorate()]() mutable {
+    CallBack(VotesStateOf(to).callbacks.votequorum_quorum_notify_fn, to.handle, context, is_quorate,
+             nodes.size(), nodes.data());
   });
 }
 
-cs_error_t StartTracking(ServiceConnection& connection, unsigned flags,
-                         const std::function<void(const NodeIds&)>& send) {
-  if ((flags & (CS_TRACK_CURRENT | CS_TRACK_CHANGES)) != 0) send(TheCluster().ids);
-  if (connection.on_members) return CS_ERR_EXIST;
-  if ((flags & (CS_TRACK_CHANGES | CS_TRACK_CHANGES_ONLY)) != 0) connection.on_members = send;
+bool WantsCurrentState(unsigned flags) {
+  return (flags & (CS_TRACK_CURRENT | CS_TRACK_CHANGES)) != 0;
+}
+
+cs_error_t StartTracking(ServiceConnection& connection, unsigned flags) {
+  if (connection.is_tracking) return CS_ERR_EXIST;
+  connection.is_tracking = (flags & (CS_TRACK_CHANGES | CS_TRACK_CHANGES_ONLY)) != 0;
   return CS_OK;
 }
 
+cs_error_t TrackQuorum(ServiceConnection& connection, unsigned flags) {
+  if (WantsCurrentState(flags)) {
+    SendQuorumNodelist(connection, {});
+    SendQuorum(connection);
+  }
+  return StartTracking(connection, flags);
+}
+
+cs_error_t TrackVotes(ServiceConnection& connection, uint64_t context, unsigned flags) {
+  if (WantsCurrentState(flags)) {
+    SendVotequorumNodelist(connection, context);
+    SendVotes(connection, context);
+  }
+  if (!connection.is_tracking) VotesStateOf(connection).context = context;
+  return StartTracking(connection, flags);
+}
+
 cs_error_t StopTracking(ServiceConnection& connection) {
-  connection.on_members = nullptr;
+  connection.is_tracking = false;
   return CS_OK;
+}
+
+cs_error_t OpenVotequorum(std::string_view function, uint64_t* handle, votequorum_callbacks_t given) {
+  return OpenConnection(function, handle, VotequorumState{given},
+                        {CMAPSIM_NAMED(given, votequorum_quorum_notify_fn),
+                         CMAPSIM_NAMED(given, votequorum_expectedvotes_notify_fn),
+                         CMAPSIM_NAMED(given, votequorum_nodelist_notify_fn)});
 }
 
 cs_error_t OpenQuorum(std::string_view function, uint64_t* handle, quorum_model_t model,
                       const void* data, uint32_t* type, void* context) {
   if (model != QUORUM_MODEL_V0 && model != QUORUM_MODEL_V1) return CS_ERR_INVALID_PARAM;
-  std::any state = quorum_notification_fn_t();
-  if (model == QUORUM_MODEL_V1) state = quorum_model_v1_data_t();
-  if (data != nullptr && model == QUORUM_MODEL_V0)
-    state = static_cast<const quorum_model_v0_data_t*>(data)->quorum_notify_fn;
-  if (data != nullptr && model == QUORUM_MODEL_V1)
-    state = *static_cast<const quorum_model_v1_data_t*>(data);
-  const cs_error_t result = OpenConnection(function, handle, std::move(state), context);
+  quorum_model_v0_data_t v0 = {};
+  quorum_model_v1_data_t v1 = {};
+  if (data != nullptr && model == QUORUM_MODEL_V0) v0 = *static_cast<const decltype(v0)*>(data);
+  if (data != nullptr && model == QUORUM_MODEL_V1) v1 = *static_cast<const decltype(v1)*>(data);
+  const cs_error_t result = OpenConnection(
+      function, handle, model == QUORUM_MODEL_V0 ? std::any(v0.quorum_notify_fn) : std::any(v1),
+      {CMAPSIM_NAMED(v0, quorum_notify_fn), CMAPSIM_NAMED(v1, quorum_notify_fn),
+       CMAPSIM_NAMED(v1, nodelist_notify_fn)},
+      context);
   if (result == CS_OK && type != nullptr) *type = QUORUM_SET;
   return result;
 }
@@ -87,28 +133,10 @@ cs_error_t OpenQuorumWithModelV0(std::string_view function, uint64_t* handle,
 }
 
 cs_error_t GetVotes(uint32_t id, votequorum_info& info) {
-  const ClusterView& cluster = TheCluster();
-  const ListedNode* const node =
-      cluster.Find(id == VOTEQUORUM_QDEVICE_NODEID ? cluster.local_id : id);
-  info = {};
-  if (node == nullptr) return CS_ERR_NOT_EXIST;
-  const ClusterVotes votes = ReadVotes(TheKeys(), cluster);
-  const bool is_local = node->id == cluster.local_id;
-  const unsigned device_flags = is_local ? TheDevice().Flags() : 0;
-  const bool device_votes = (device_flags & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
-  info.node_id = node->id;
-  info.node_state = VOTEQUORUM_NODESTATE_MEMBER;
-  info.node_votes = node->votes;
-  info.total_votes = votes.of_nodes + (device_votes ? votes.of_device : 0);
-  info.qdevice_votes = votes.of_device;
+  const std::optional<votequorum_info> known = TheVotes().Info(id);
+  info = known.value_or(votequorum_info());
+  if (!known) return CS_ERR_NOT_EXIST;
   TheDevice().name().copy(info.qdevice_name, sizeof info.qdevice_name);
-  info.highest_expected = votes.expected;
-  // The other nodes have no registered quorum device, so its votes are not added for them.
-  info.node_expected_votes = is_local ? votes.expected : std::max(votes.configured, votes.of_nodes);
-  info.flags = VOTEQUORUM_INFO_QUORATE | votes.flags | device_flags;
-  const bool is_pair = (info.flags & VOTEQUORUM_INFO_TWONODE) != 0 && cluster.ids.size() <= 2;
-  // Cap the quorum at the total, so that the cluster stays quorate whatever the keys say.
-  info.quorum = is_pair ? 1 : std::min(votes.expected / 2 + 1, info.total_votes);
   return CS_OK;
 }
 
@@ -118,15 +146,42 @@ cs_error_t SendDeviceRequest(std::string_view function, uint64_t handle,
   const auto is_invalid = [](std::string_view name) {
     return name.empty() || name.size() >= VOTEQUORUM_QDEVICE_MAX_NAME_LEN;
   };
-  return std::ranges::any_of(names, is_invalid) ? CS_ERR_INVALID_PARAM
-                                                : SendRequest(function, handle, answer);
+  if (std::ranges::any_of(names, is_invalid)) return CS_ERR_INVALID_PARAM;
+  return SendRequest(function, handle, [&answer](ServiceConnection& connection) {
+    const cs_error_t result = answer(connection);
+    if (result == CS_OK) CountVotesOfDevice();
+    return result;
+  });
 }
 
 bool IsCurrentRing(votequorum_ring_id_t ring) {
-  return ring.nodeid == TheCluster().ids[0] && ring.seq == TheCluster().ring;
+  return ring.nodeid == CurrentRing().nodeid && ring.seq == CurrentRing().seq;
 }
 
 }  // namespace
+
+void AnnounceQuorumNodelist(const RingChange& change) {
+  ForEachTracker("quorum", [&change](ServiceConnection& to) { SendQuorumNodelist(to, change); });
+}
+
+void AnnounceVotequorumNodelist() {
+  ForEachTracker("votequorum", [](ServiceConnection& to) {
+    SendVotequorumNodelist(to, VotesStateOf(to).context);
+  });
+}
+
+void AnnounceQuorum() {
+  ForEachTracker("quorum", &SendQuorum);
+  ForEachTracker("votequorum", [](ServiceConnection& to) { SendVotes(to, VotesStateOf(to).context); });
+}
+
+void AnnounceExpectedVotes() {
+  ForEachTracker("votequorum", [](ServiceConnection& to) {
+    to.Send([&to, state = VotesStateOf(to), expected = TheVotes().expected()] {
+      CallBack(state.callbacks.votequorum_expectedvotes_notify_fn, to.handle, state.context, expected);
+    });
+  });
+}
 
 Functions QuorumFunctions() {
   return {
@@ -136,25 +191,19 @@ Functions QuorumFunctions() {
                      OpenQuorumWithModelV0(function, arguments...)),
       CMAPSIM_SERVED(quorum_model_initialize, (auto... arguments),
                      OpenQuorum(function, arguments...)),
-      CMAPSIM_ASKED(quorum_getquorate, (auto handle, auto is_quorate), StoreAnswer(is_quorate, 1)),
-      CMAPSIM_ASKED(
-          quorum_trackstart, (auto handle, auto flags),
-          StartTracking(connection, flags,
-                        [&connection](const NodeIds& before) { SendQuorum(connection, before); })),
+      CMAPSIM_ASKED(quorum_getquorate, (auto handle, auto is_quorate), StoreAnswer(is_quorate, TheVotes().is_quorate())),
+      CMAPSIM_ASKED(quorum_trackstart, (auto handle, auto flags), TrackQuorum(connection, flags)),
       CMAPSIM_ASKED(quorum_trackstop, (auto handle), StopTracking(connection)),
       CMAPSIM_COMMON_CALLS(votequorum),
       CMAPSIM_CONTEXT_CALLS(votequorum),
       CMAPSIM_SERVED(
           votequorum_initialize, (auto handle, auto given),
-          OpenConnection(function, handle, given == nullptr ? votequorum_callbacks_t() : *given)),
+          OpenVotequorum(function, handle, given == nullptr ? votequorum_callbacks_t() : *given)),
       CMAPSIM_ASKED(votequorum_getinfo, (auto handle, auto id, auto info), GetVotes(id, *info)),
       CMAPSIM_ASKED(votequorum_trackstart, (auto handle, auto context, auto flags),
-                    StartTracking(connection, flags,
-                                  [&connection, context](const NodeIds&) {
-                                    SendVotes(connection, context);
-                                  })),
+ TrackVotes(connection, context, flags)),
       CMAPSIM_ASKED(votequorum_trackstop, (auto handle),
-                    std::exchange(connection.on_members, nullptr) ? CS_OK : CS_ERR_NOT_EXIST),
+                    std::exchange(connection.is_tracking, false) ? CS_OK : CS_ERR_NOT_EXIST),
       CMAPSIM_SERVED(votequorum_qdevice_register, (auto handle, auto name),
                      SendDeviceRequest(function, handle, {name},
                                        [=](auto&) { return TheDevice().Register(name); })),

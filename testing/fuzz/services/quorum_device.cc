@@ -9,7 +9,7 @@ inline namespace fuzz {
 namespace {
 
 Nanos DeadlineFromKey(const KeyReader& keys, std::string_view key, uint32_t usual_ms) {
-  return g_host->Now() + (keys.Has(key) ? keys.Number(key) : usual_ms) * kMillisecond;
+  return g_host->Now() + keys.NumberOfType(key, ValueType::kUInt32).value_or(usual_ms) * kMillisecond;
 }
 
 }  // namespace
@@ -44,13 +44,15 @@ cs_error_t QuorumDevice::Poll(std::string_view name, bool casts_vote, bool knows
   if (!name_.empty() && !knows_ring) return CS_ERR_MESSAGE_ERROR;
   if (const cs_error_t result = CheckName(name); result != CS_OK) return result;
   casts_vote_ = casts_vote;
+  is_awaited_ = false;
   alive_until_ns_ =
       DeadlineFromKey(keys, "quorum.device.timeout", VOTEQUORUM_QDEVICE_DEFAULT_TIMEOUT);
   return CS_OK;
 }
 
-void QuorumDevice::ExtendDeadlineForNewRing(const KeyReader& keys) {
+void QuorumDevice::AwaitPollForNewRing(const KeyReader& keys) {
   if (!IsAlive()) return;
+  is_awaited_ = true;
   alive_until_ns_ =
       DeadlineFromKey(keys, "quorum.device.sync_timeout", VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT);
 }

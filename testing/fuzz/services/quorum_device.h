@@ -21,12 +21,15 @@ class QuorumDevice {
   cs_error_t Rename(std::string_view name, std::string_view new_name);
   cs_error_t SetMasterWins(std::string_view name, bool master_wins);
   cs_error_t Poll(std::string_view name, bool casts_vote, bool knows_ring, const KeyReader& keys);
-  // The members have changed, so a living device gets more time for its next poll.
-  void ExtendDeadlineForNewRing(const KeyReader& keys);
+  // The members have changed. votequorum waits for the next poll of a living device, which gets more
+  // time for it.
+  void AwaitPollForNewRing(const KeyReader& keys);
 
   // Empty if none has registered.
   [[nodiscard]] const std::string& name() const { return name_; }
   [[nodiscard]] unsigned Flags() const;  // VOTEQUORUM_INFO_QDEVICE_*
+  [[nodiscard]] bool IsAwaited() const { return is_awaited_ && IsAlive(); }
+  [[nodiscard]] Nanos alive_until_ns() const { return alive_until_ns_; }
 
  private:
   [[nodiscard]] cs_error_t CheckName(std::string_view name) const;
@@ -34,6 +37,7 @@ class QuorumDevice {
 
   std::string name_;
   Nanos alive_until_ns_ = 0;
+  bool is_awaited_ = false;
   bool casts_vote_ = false;
   bool master_wins_ = false;
 };

@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "sim/core/machine/runfiles.h"
@@ -19,7 +20,13 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// Returns "0x1a2b /path/of/file", as the stack printer takes it, or nothing outside of any file.
+std::string FirstPlaceOfUser(std::vector<std::string> places) {
+  places.insert(places.begin(), {PathOfStackPrinter(), "--first-of-user"});
+  return std::string(Trimmed(OutputOf(places, {"LD_PRELOAD="}).value_or(""), "\n"));
+}
+
+}  // namespace
+
 std::string OffsetAndFileOf(const void* code) {
   Dl_info info = {};
   link_map* file = nullptr;
@@ -31,8 +38,6 @@ std::string OffsetAndFileOf(const void* code) {
   const char* const path = *file->l_name == '\0' ? "/proc/self/exe" : file->l_name;
   return offset.data() + std::filesystem::canonical(path, error).string();
 }
-
-}  // namespace
 
 Frames Frames::OfThisThread() {
   Frames frames;
@@ -49,14 +54,16 @@ Frames Frames::OfThisThread() {
 }
 
 std::string FirstFrameOfUser(const Frames& frames) {
-  std::vector<std::string> command = {PathOfStackPrinter(), "--first-of-user"};
+  std::vector<std::string> places;
   const std::string own = PathOfFuzzHost();
   for (const void* const code : std::span(frames.instructions).first(frames.count)) {
     const std::string frame = OffsetAndFileOf(code);
-    if (!frame.empty() && !frame.ends_with(own)) command.push_back(frame);
+    if (!frame.empty() && !frame.ends_with(own)) places.push_back(frame);
   }
-  return std::string(Trimmed(OutputOf(command, {"LD_PRELOAD="}).value_or(""), "\n"));
+  return FirstPlaceOfUser(std::move(places));
 }
+
+std::string DescribeFrameOfUser(std::string_view place) { return FirstPlaceOfUser({std::string(place)}); }
 
 std::string PathOfFuzzHost() {
   const std::string frame = OffsetAndFileOf(reinterpret_cast<const void*>(&PathOfFuzzHost));

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <string>
+#include <string_view>
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -25,6 +26,10 @@ struct Frames {
 
 // Empty if there is no such frame, or if cmapsim's stack printer is not installed.
 [[nodiscard]] std::string FirstFrameOfUser(const Frames& frames);
+// Returns "0x1a2b /path/of/file", which is the same in each process, or nothing outside of any file.
+[[nodiscard]] std::string OffsetAndFileOf(const void* code);
+// FirstFrameOfUser for one such place.
+[[nodiscard]] std::string DescribeFrameOfUser(std::string_view place);
 
 // The absolute paths of libcmapsim_fuzz_host.so, and of the stack printer that belongs to it.
 [[nodiscard]] std::string PathOfFuzzHost();

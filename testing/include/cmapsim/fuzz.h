@@ -39,6 +39,8 @@ extern "C" {
 #define CMAPSIM_NO_FAULTS 0x100
 /* Among `faults`: allocations of the client's own code fail. This needs cmapsim-cc. */
 #define CMAPSIM_ALLOCATIONS 0x200
+/* Among `faults`: other members of the client's CPG groups send messages. This needs cmapsim-cc. */
+#define CMAPSIM_MESSAGES 0x400
 
 struct cmapsim_fuzz_target {
   /* The keys that the service begins with and that inputs change, each as "NAME=VALUE" with a value

@@ -28,7 +28,8 @@ bool AllocationFails(std::string_view function) {
   g_has_failed = true;
   RunningInput::Current()->RecordFactOutsidePlan(
       "allocation " + std::to_string(g_allocations) + " of the program's own code has failed; " +
-      AdviceOnAllocations(RunningInput::Current()->target()));
+      SettingWithoutFaultKind(RunningInput::Current()->target(), CMAPSIM_ALLOCATIONS) +
+      " searches without failed allocations");
   RunningInput::Current()->NoteInjection();
   g_host->lines()
       .Line(function)

@@ -1,0 +1,124 @@
+#include "testing/fuzz/inputs/cluster_actions.h"
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+#include <string_view>
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+constexpr auto kClusterVerbRows = [] {
+  using enum ClusterVerb;
+  constexpr auto kCpg = &UsedServices::cpg;
+  return std::to_array<ClusterVerbRow>({
+      {kNodeFails, nullptr, 0, true, false},
+      {kPartition, nullptr, 0, true, false},
+      {kNodeReturns, nullptr, 0, true, false},
+      {kMerge, nullptr, 0, true, false},
+      {kNodeFlaps, nullptr, 0, true, false},
+      {kPeerJoins, kCpg, 0, true, false},
+      {kPeerLeaves, kCpg, 0, true, false},
+      {kRefusals, nullptr, CMAPSIM_ERRORS, false, false},
+      {kShutdown, &UsedServices::cfg, CMAPSIM_ERRORS, false, false},
+      {kCopy, kCpg, CMAPSIM_MESSAGES, true, false},
+      {kEditedCopy, kCpg, CMAPSIM_MESSAGES, true, true},
+      {kOwnMessage, kCpg, CMAPSIM_MESSAGES, true, true},
+      {kEdit, kCpg, CMAPSIM_MESSAGES, false, true},
+  });
+}();
+
+// The lower five bits of a verb's byte are the index into this table, after the reserved ones.
+constexpr size_t kReservedVerbs = 10;
+constexpr auto kVerbsOfBytes = [] {
+  using enum ClusterVerb;
+  return std::array<ClusterVerb, 32 - kReservedVerbs>{
+      kNodeFails, kNodeFails,  kPartition,  kNodeReturns, kMerge,      kMerge,
+      kNodeFlaps, kPeerJoins,  kPeerJoins,  kPeerJoins,   kPeerLeaves, kRefusals,
+      kRefusals,  kShutdown,   kCopy,       kEditedCopy,  kEditedCopy, kEditedCopy,
+      kEditedCopy, kOwnMessage, kEdit,      kEdit};
+}();
+
+// Replaces the aligned words with that value, in either byte order, that the bits of `mask` select.
+void ReplaceWords(uint32_t old_word, uint32_t new_word, uint64_t mask, std::string& message) {
+  for (size_t at = 0; at + sizeof old_word <= message.size() && mask != 0; at += sizeof old_word) {
+    uint32_t word = 0;
+    std::memcpy(&word, &message[at], sizeof word);
+    if (word != old_word && word != __builtin_bswap32(old_word)) continue;
+    word = word == old_word ? new_word : __builtin_bswap32(new_word);
+    if (mask % 2 != 0) std::memcpy(&message[at], &word, sizeof word);
+    mask /= 2;
+  }
+}
+
+// Replaces the name in each field that has room for the new one.
+void ReplaceName(std::string old_name, std::string new_name, std::string& message) {
+  if (old_name.empty() || new_name.empty()) return;
+  const size_t size = std::max(old_name.size(), new_name.size()) + 1;
+  old_name.resize(size);
+  new_name.resize(size);
+  for (size_t at = message.find(old_name); at != message.npos; at = message.find(old_name, at + size))
+    message.replace(at, size, new_name);
+}
+
+// Most edits hit the first bytes, and begin at a multiple of 2 or 4, where a header has its fields.
+void Overwrite(const MessageEdit& edit, std::string& message) {
+  constexpr std::array<size_t, 4> kReaches = {16, 64, SIZE_MAX, SIZE_MAX};
+  constexpr std::array<size_t, 4> kAlignments = {4, 2, 4, 1};
+  const size_t part = edit.position >> 14;
+  const size_t at = edit.position % 0x800 * kAlignments[part] %
+                    std::min(kReaches[part], message.size() + 1) / kAlignments[part] *
+                    kAlignments[part];
+  const bool cuts = (edit.position >> 11) % 8 == 7;
+  message.replace(at, cuts ? message.npos : edit.bytes.size(), edit.bytes);
+}
+
+}  // namespace
+
+bool ClusterVerbRow::AppliesTo(const UsedServices& used) const {
+  if (verb == ClusterVerb::kRefusals) return used.cfg || used.cpg;
+  return service == nullptr ? used.any() : used.*service;
+}
+
+const ClusterVerbRow* RowOfVerbByte(uint8_t byte) {
+  if (byte % 32 < kReservedVerbs) return nullptr;
+  return &kClusterVerbRows[static_cast<size_t>(kVerbsOfBytes[byte % 32 - kReservedVerbs])];
+}
+
+uint32_t ClusterSizeFor(const ClusterAction& action) {
+  constexpr std::array<uint32_t, 8> kSizes = {3, 3, 3, 3, 2, 2, 4, 5};
+  return kSizes[action.node / 32];
+}
+
+std::optional<PeerMessage> ComposeMessage(const ClusterAction& action,
+                                          std::span<const std::string> sent,
+                                          const MessageSender& program, const MessageSender& peer) {
+  constexpr std::array<size_t, 8> kPaddedSizes = {0, 0, 0, 0, 64, 256, 1024, 65'536};
+  std::span<const MessageEdit> edits = action.edits;
+  std::string message;
+  const std::string* original = nullptr;
+  if (action.verb == ClusterVerb::kOwnMessage) {
+    message = edits.front().bytes;
+    message.resize(std::max(message.size(), kPaddedSizes[action.choice % kPaddedSizes.size()]));
+    edits = edits.subspan(1);
+  } else if (sent.empty()) {
+    return std::nullopt;
+  } else {
+    original = &sent[sent.size() - 1 - action.choice % sent.size()];
+    message = *original;
+  }
+  for (const MessageEdit& edit : edits) {
+    if (edit.ids != 0) {
+      ReplaceWords(program.node, peer.node, edit.ids, message);
+      ReplaceWords(program.pid, peer.pid, UINT64_MAX, message);
+      ReplaceName(program.node_name, peer.node_name, message);
+    }
+    Overwrite(edit, message);
+  }
+  const bool is_exact_copy = original != nullptr && message == *original;
+  return PeerMessage{std::move(message), is_exact_copy};
+}
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,20 @@
+// Carries out the cluster actions of an input (inputs/cluster_actions.h), each at its time.
+#pragma once
+
+#include <span>
+
+#include "sim/core/time.h"
+#include "testing/fuzz/inputs/cluster_actions.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// Call this once in each run, before the program starts. The actions must outlive the run.
+void BeginClusterActions(std::span<const ClusterAction> actions);
+// Undoes their effect now, and repeats them from a second later on. Returns how long that takes.
+Nanos RepeatClusterActions(std::span<const ClusterAction> actions);
+// Whether the program has received a message in this run that it has not sent itself in that form.
+[[nodiscard]] bool HasReceivedForeignMessage();
+
+}  // namespace fuzz
+}  // namespace cmapsim

@@ -1,0 +1,62 @@
+// The one model of the cluster from which cfg, CPG, quorum and votequorum answer in a fuzzer.
+//
+//   ChangeMembers(/*leaving=*/{2, 3}, /*joining=*/{});
+//   TheCluster().members;    // and all services have notified their clients
+//
+// A node of the nodelist is a member while `runtime.members` says so. So the `member` steps of a
+// plan drive all services, and the steps of one instant make one new ring.
+#pragma once
+
+#include <functional>
+
+#include "sim/core/time.h"
+#include "testing/fuzz/inputs/cluster_view.h"
+#include "testing/fuzz/inputs/votequorum.h"
+#include "testing/fuzz/services/quorum_device.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+
+// A node that has left and joined since the last ring is in both lists.
+struct RingChange {
+  NodeIds left;
+  NodeIds joined;
+};
+
+// Call this before each run.
+void ResetMembership();
+// From now until the end of the run, the model follows the service.
+void FollowMembership();
+
+[[nodiscard]] const KeyReader& TheKeys();  // as the service has them now
+[[nodiscard]] const ClusterView& TheCluster();
+// These two need FollowMembership.
+[[nodiscard]] const Votequorum& TheVotes();
+[[nodiscard]] QuorumDevice& TheDevice();
+// Call this after each request that may have changed the device.
+void CountVotesOfDevice();
+
+// Applies the changes of keys and members that the service has made at this instant.
+void UpdateMembership();
+// Adds these `member` steps to the plan of the running input, and carries them out.
+void ChangeMembers(const NodeIds& leaving, const NodeIds& joining);
+// The local corosync exits soon, and starts again a second later.
+void ShutDownService();
+// The services synchronise a new ring one after another. Until then, requests and other events
+// wait.
+[[nodiscard]] Nanos TimeUntilSynchronised();
+
+// Calls the function at that time. A stopped service postpones it.
+void RunAt(Nanos at_ns, std::function<void()> function);
+// The same for a timer of the service's present process.
+void SetServiceTimer(Nanos at_ns, std::function<void()> function);
+
+// The services define these, and notify their clients in them.
+void SynchroniseGroups(const RingChange& change);
+void AnnounceQuorumNodelist(const RingChange& change);
+void AnnounceVotequorumNodelist();
+void AnnounceQuorum();
+void AnnounceExpectedVotes();
+
+}  // namespace fuzz
+}  // namespace cmapsim
