@@ -29,7 +29,7 @@ CMAPSIM_FUZZ_FAULTS=allocations ends 1 ./fuzzer without-header -- careless
 mkdir corpus && cp crash corpus
 CMAPSIM_FUZZ_FAULTS=delays,errors fuzz 0 fuzzer 50 corpus -- careless
 CMAPSIM_FUZZ_FAULTS=delay fuzz 2 fuzzer 200
-says '"delay" is no kind of faults; expected some of delays,signals,errors,allocations'
+says '"delay" is no kind of faults; expected some of delays,signals,errors,allocations,messages'
 export CMAPSIM_FUZZ_FAULTS=none
 fuzz 0 fuzzer 200
 says 'and 0 had a fault injected'

@@ -117,9 +117,10 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
   auto target = ReadTarget(given, format);
   if (!target) Refuse("cmapsim_fuzz_target: " + target.error());
   if ((given.faults & (CMAPSIM_ALLOCATIONS | CMAPSIM_MESSAGES)) != 0 && !host_.runs_process()) {
-    Refuse(std::string("cmapsim_fuzz_target: faults has ") +
-           ((given.faults & CMAPSIM_ALLOCATIONS) != 0 ? "CMAPSIM_ALLOCATIONS" : "CMAPSIM_MESSAGES") +
-           "; expected a target that is built with cmapsim-cc");
+    Refuse(
+        std::string("cmapsim_fuzz_target: faults has ") +
+        ((given.faults & CMAPSIM_ALLOCATIONS) != 0 ? "CMAPSIM_ALLOCATIONS" : "CMAPSIM_MESSAGES") +
+        "; expected a target that is built with cmapsim-cc");
   }
   NoteFaultsThatTargetOmits(*target);
   target->has_cluster_keys = NeedsClusterKeys();

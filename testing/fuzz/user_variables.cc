@@ -18,8 +18,8 @@ namespace {
 
 constexpr std::array<std::string_view, 5> kKindNames = {"delays", "signals", "errors",
                                                         "allocations", "messages"};
-constexpr std::array<unsigned, kKindNames.size()> kKindBits = {CMAPSIM_DELAYS, CMAPSIM_SIGNALS,
-                                                               CMAPSIM_ERRORS, CMAPSIM_ALLOCATIONS, CMAPSIM_MESSAGES};
+constexpr std::array<unsigned, kKindNames.size()> kKindBits = {
+    CMAPSIM_DELAYS, CMAPSIM_SIGNALS, CMAPSIM_ERRORS, CMAPSIM_ALLOCATIONS, CMAPSIM_MESSAGES};
 
 // Formats the kinds as a value of CMAPSIM_FUZZ_FAULTS, such as "delays,errors".
 std::string FormatFaultKinds(unsigned kinds) {

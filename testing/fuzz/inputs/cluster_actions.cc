@@ -34,9 +34,9 @@ constexpr size_t kReservedVerbs = 10;
 constexpr auto kVerbsOfBytes = [] {
   using enum ClusterVerb;
   return std::array<ClusterVerb, 32 - kReservedVerbs>{
-      kNodeFails, kNodeFails,  kPartition,  kNodeReturns, kMerge,      kMerge,
-      kNodeFlaps, kPeerJoins,  kPeerJoins,  kPeerJoins,   kPeerLeaves, kRefusals,
-      kRefusals,  kShutdown,   kCopy,       kEditedCopy,  kEditedCopy, kEditedCopy,
+      kNodeFails,  kNodeFails,  kPartition, kNodeReturns, kMerge,      kMerge,
+      kNodeFlaps,  kPeerJoins,  kPeerJoins, kPeerJoins,   kPeerLeaves, kRefusals,
+      kRefusals,   kShutdown,   kCopy,      kEditedCopy,  kEditedCopy, kEditedCopy,
       kEditedCopy, kOwnMessage, kEdit,      kEdit};
 }();
 
@@ -58,20 +58,25 @@ void ReplaceName(std::string old_name, std::string new_name, std::string& messag
   const size_t size = std::max(old_name.size(), new_name.size()) + 1;
   old_name.resize(size);
   new_name.resize(size);
-  for (size_t at = message.find(old_name); at != message.npos; at = message.find(old_name, at + size))
+  for (size_t at = message.find(old_name); at != message.npos;
+       at = message.find(old_name, at + size))
     message.replace(at, size, new_name);
 }
 
+// `position` has 2 bits for the part of the message, 3 for the kind of edit, and 11 for an offset.
 // Most edits hit the first bytes, and begin at a multiple of 2 or 4, where a header has its fields.
-void Overwrite(const MessageEdit& edit, std::string& message) {
+void EditBytes(const MessageEdit& edit, std::string& message) {
+  enum Kind : uint8_t { kKeep, kKeepToo, kResize, kReplaceRest };  // the others overwrite
   constexpr std::array<size_t, 4> kReaches = {16, 64, SIZE_MAX, SIZE_MAX};
   constexpr std::array<size_t, 4> kAlignments = {4, 2, 4, 1};
   const size_t part = edit.position >> 14;
-  const size_t at = edit.position % 0x800 * kAlignments[part] %
-                    std::min(kReaches[part], message.size() + 1) / kAlignments[part] *
-                    kAlignments[part];
-  const bool cuts = (edit.position >> 11) % 8 == 7;
-  message.replace(at, cuts ? message.npos : edit.bytes.size(), edit.bytes);
+  const size_t kind = (edit.position >> 11) % 8;
+  const size_t offset = edit.position % 0x800 * kAlignments[part];
+  if (kind == kKeep || kind == kKeepToo) return;
+  if (kind == kResize) return message.resize(offset);
+  const size_t at = offset % std::min(kReaches[part], message.size() + 1);
+  message.replace(at - at % kAlignments[part],
+                  kind == kReplaceRest ? message.npos : edit.bytes.size(), edit.bytes);
 }
 
 }  // namespace
@@ -114,7 +119,7 @@ std::optional<PeerMessage> ComposeMessage(const ClusterAction& action,
       ReplaceWords(program.pid, peer.pid, UINT64_MAX, message);
       ReplaceName(program.node_name, peer.node_name, message);
     }
-    Overwrite(edit, message);
+    EditBytes(edit, message);
   }
   const bool is_exact_copy = original != nullptr && message == *original;
   return PeerMessage{std::move(message), is_exact_copy};

@@ -45,12 +45,12 @@ enum class ClusterVerb : uint8_t {
   kEdit,        // one more edit of the last message
 };
 
-// Overwrites a part of a message, which may grow by that.
+// Overwrites a part of a message, or changes its size.
 struct MessageEdit {
   // The nth bit replaces the nth word that is the local node's id by the sender's id. With any bit,
   // the sender's pid and name replace the program's too.
   uint8_t ids = 0;
-  uint16_t position = 0;  // its upper bits select the part of the message, and whether it is cut
+  uint16_t position = 0;  // see EditBytes in the .cc
   std::string bytes = {};
 };
 

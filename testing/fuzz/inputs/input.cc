@@ -392,7 +392,8 @@ class Decoding {
       action.at_ns = now_ns_;
     }
     std::vector<ClusterAction>& all = extras_.cluster_actions;
-    for (unsigned i = 1; what == Added::kClusterAction && i < times && all.size() < kMostSteps; ++i) {
+    for (unsigned i = 1; what == Added::kClusterAction && i < times && all.size() < kMostSteps;
+         ++i) {
       ClusterAction& action = all.emplace_back(ClusterAction(all.back()));
       ++action.node;
       if (action.at_ns != kBeforeStart) action.at_ns = now_ns_ += gap_ns;

@@ -25,7 +25,7 @@ inline constexpr size_t kLongestOperand = 63;
 inline constexpr uint8_t kOfCopy = 0x80;
 inline constexpr uint8_t kOfNewKey = 0xc0;
 
-// kAddNodes has no bytes of its own: it precedes cluster actions, and `choice` is a number of nodes.
+// No bytes encode kAddNodes. Cluster actions imply it, and its `choice` is a number of nodes.
 enum class KeyVerb : uint8_t { kSet, kSetAnyType, kAdd, kDelete, kCopy, kReload, kAddNodes };
 
 struct KeyAction {

@@ -1,6 +1,7 @@
 #include "testing/fuzz/inputs/key_changes.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/core/text.h"
 #include "sim/service/cmap/configuration/configuration.h"
@@ -18,7 +19,10 @@ constexpr size_t kMostReloads = 16;
 constexpr std::string_view kLocalPlace = "nodelist.local_node_pos";
 
 std::string KeyOfListedNode(uint32_t place, std::string_view field = {}) {
-  return "nodelist.node." + std::to_string(place) + "." + std::string(field);
+  constexpr std::string_view kPrefix = "nodelist.node.";
+  std::string key;
+  key.reserve(kPrefix.size() + 4 + field.size());
+  return std::move(key.append(kPrefix).append(std::to_string(place)).append(1, '.').append(field));
 }
 
 std::string PrefixOfMember(const Value& id) {
@@ -192,18 +196,37 @@ uint32_t KeyChanges::CountNodes() const {
     return Find(KeyOfListedNode(place, "ring0_addr")) != nullptr ||
            Find(KeyOfListedNode(place, "nodeid")) != nullptr;
   };
+  if (std::exchange(is_count_current_, true)) return counted_nodes_;
   while (counted_nodes_ > 0 && !exists(counted_nodes_ - 1)) --counted_nodes_;
   while (exists(counted_nodes_)) ++counted_nodes_;
   return counted_nodes_;
 }
 
-bool KeyChanges::HasNodeWith(std::string_view field, const Value& value) const {
+bool KeyChanges::HasNodeNamed(const Value& name) const {
   for (uint32_t place = CountNodes(); place-- > 0;) {
-    if (const Value* const its = Find(KeyOfListedNode(place, field));
-        its != nullptr && *its == value)
+    if (const Value* const its = Find(KeyOfListedNode(place, "name"));
+        its != nullptr && *its == name)
       return true;
   }
   return false;
+}
+
+bool KeyChanges::HasNodeWithId(uint32_t id) const {
+  const uint32_t count = CountNodes();
+  for (auto place = static_cast<uint32_t>(node_ids_.size()); place < count; ++place) {
+    const Value* const its = Find(KeyOfListedNode(place, "nodeid"));
+    node_ids_.push_back(
+        its != nullptr && its->type == ValueType::kUInt32 ? cmap::NumberOf(its->bytes) : 0);
+  }
+  return std::ranges::count(node_ids_.begin(), node_ids_.begin() + count, id) > 0;
+}
+
+void KeyChanges::RecordChange(const std::string& key, const std::optional<Value>& value) {
+  changed_[key] = value;
+  const auto node = cmap::ParseNodeKey(key);
+  if (!node) return;
+  is_count_current_ = false;
+  if (node->field == "nodeid" && node->place < node_ids_.size()) node_ids_.resize(node->place);
 }
 
 uint32_t KeyChanges::LocalNodePosition() const {
@@ -223,7 +246,9 @@ void KeyChanges::SetNodeKey(const std::string& key, const Value& value) {
     return;
   }
   const bool is_id = node->field == "nodeid";
-  if ((is_id || node->field == "name") && HasNodeWith(node->field, value)) return;
+  if (is_id ? HasNodeWithId(cmap::NumberOf(value.bytes))
+            : node->field == "name" && HasNodeNamed(value))
+    return;
   if (is_id && (cmap::NumberOf(value.bytes) == 0 || (runs && node->place == LocalNodePosition())))
     return;
   if (const Value* const old = Find(key); is_id && !runs && old != nullptr) {
@@ -249,9 +274,7 @@ std::string KeyChanges::AddNode(uint32_t id) {
   const std::string like = KeyOfListedNode(LocalNodePosition());
   const uint32_t place = CountNodes();
   if (place >= kMostNodes) return {};
-  for (uint32_t next = place + 1;
-       id == 0 || HasNodeWith("nodeid", Value::Integer(ValueType::kUInt32, id));)
-    id = next++;
+  for (uint32_t next = place + 1; id == 0 || HasNodeWithId(id);) id = next++;
   left_.erase(id);
   for (auto [name, value] : KeysBelow(like)) {
     const std::string field = name.substr(like.size());
@@ -298,7 +321,7 @@ KeyValues KeyChanges::KeysBelow(std::string_view prefix) const {
 // because a restart of the service keeps those and loses what clients have written.
 void KeyChanges::WriteAsClient(const std::string& key, std::optional<Value> value) {
   if (!cmap::IsKeyName(key) || plan_.steps.size() >= kMostSteps) return;
-  if (SourceOf(key) != KeySource::kFile) changed_[key] = value;
+  if (SourceOf(key) != KeySource::kFile) RecordChange(key, value);
   plan_.steps.push_back(ChangeStep(key, std::move(value), now_ns_));
 }
 
@@ -315,7 +338,7 @@ void KeyChanges::EditConfiguration(const std::string& key, const std::optional<V
   if (now_ns_ == kBeforeStart && !is_setting) {
     SetInitialKey(key, value);
   } else if (Step* const reload = ReloadStep()) {
-    changed_[key] = value;
+    RecordChange(key, value);
     std::erase(reload->deleted, key);
     std::erase_if(reload->keys, [&key](const FirstKey& each) { return each.key == key; });
     value ? reload->keys.push_back({key, *value}) : reload->deleted.push_back(key);

@@ -66,7 +66,9 @@ class KeyChanges {
  private:
   [[nodiscard]] KeyValues KeysBelow(std::string_view prefix) const;
   [[nodiscard]] uint32_t CountNodes() const;
-  [[nodiscard]] bool HasNodeWith(std::string_view field, const Value& value) const;
+  [[nodiscard]] bool HasNodeNamed(const Value& name) const;
+  [[nodiscard]] bool HasNodeWithId(uint32_t id) const;
+  void RecordChange(const std::string& key, const std::optional<Value>& value);
   [[nodiscard]] uint32_t LocalNodePosition() const;
   void SetDerivedKey(const std::string& key, const Value& value);
   void ToggleMember(std::string_view key);
@@ -74,7 +76,8 @@ class KeyChanges {
   void SetLink(std::string_view field, const std::optional<Value>& like);
   std::string AddNode(uint32_t id);
   void SetInitialKey(const std::string& key, const std::optional<Value>& value) {
-    changed_first_[key] = changed_[key] = value;
+    RecordChange(key, value);
+    changed_first_[key] = value;
   }
   void WriteAsClient(const std::string& key, std::optional<Value> value);
   void EditConfiguration(const std::string& key, const std::optional<Value>& value);
@@ -89,8 +92,11 @@ class KeyChanges {
   ChangedKeys changed_;         // all changes so far, including `changed_first_`
   std::set<uint32_t> left_;     // the ids of the nodes that have left
   std::vector<int32_t> peers_;  // the peers that are connected
+  // These only save lookups.
   mutable uint32_t counted_nodes_ = 0;
-  std::vector<size_t> reloads_;  // indices of steps
+  mutable bool is_count_current_ = false;
+  mutable std::vector<uint32_t> node_ids_;  // of the first positions
+  std::vector<size_t> reloads_;             // indices of steps
 };
 
 }  // namespace fuzz

@@ -159,9 +159,9 @@ class Mutation {
   void ChangeField(Piece& piece) {
     constexpr unsigned kTimeBits = 0xe0;
     size_t at = random_.Below(piece.key != nullptr ? piece.value - 1
- : piece.fields > 0 ? 1 + piece.fields
-                                    : piece.value != 0   ? 1
-                                                         : piece.bytes.size());
+                              : piece.fields > 0   ? 1 + piece.fields
+                              : piece.value != 0   ? 1
+                                                   : piece.bytes.size());
     if (piece.fields > 0 && at > 0) ++at;  // the verb stays
     if (piece.key != nullptr && at > 0 && at <= sizeof(uint32_t)) return ChooseKey(piece);
     piece.bytes[at] =

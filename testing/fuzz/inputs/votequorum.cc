@@ -113,8 +113,8 @@ std::optional<uint32_t> Votequorum::BeginRing(const ClusterView& cluster) {
   }
   const bool may_win_tie =
       tie_breaker_ != TieBreaker::kNone && lowest_id_ && HasMember(*lowest_id_);
-  const bool begins_window = (members_.size() >= quorum_ && has_lost_node) ||
-                             (members_.size() <= quorum_ && may_win_tie);
+  const bool begins_window =
+      (members_.size() >= quorum_ && has_lost_node) || (members_.size() <= quorum_ && may_win_tie);
   return is_last_man_standing_ && begins_window ? std::optional(window_ms_) : std::nullopt;
 }
 
@@ -283,7 +283,8 @@ KeyValues Votequorum::Keys() const {
   add("two_node", ValueType::kUInt8, is_two_node_ ? 1 : 0);
   if (lowest_id_) add("lowest_node_id", ValueType::kUInt32, *lowest_id_);
   if (highest_id_) add("highest_node_id", ValueType::kUInt32, *highest_id_);
-  if (is_waiting_for_all_) add("wait_for_all_status", ValueType::kUInt8, *is_waiting_for_all_ ? 1 : 0);
+  if (is_waiting_for_all_)
+    add("wait_for_all_status", ValueType::kUInt8, *is_waiting_for_all_ ? 1 : 0);
   if (given_tie_breaker_) add("atb_type", ValueType::kUInt32, static_cast<uint32_t>(tie_breaker_));
   if (has_had_device_) add("qdevice_can_operate", ValueType::kUInt8, 1);
   return keys;

@@ -46,7 +46,9 @@ std::optional<size_t> ConnectionHeap::SizeOf(const void* block) const {
 
 void ConnectionHeap::Clear() {
   std::memset(small_, 0, std::exchange(small_size_, 0));
-  ZeroTouchedPages({small_ + kSmallBytes, std::exchange(large_count_, 0) * kLargeBlock});
+  // For pages that were hardly ever touched, discarding all is quicker than asking which were.
+  const Memory large(small_ + kSmallBytes, std::exchange(large_count_, 0) * kLargeBlock);
+  if (madvise(large.data(), large.size(), MADV_DONTNEED) != 0) ZeroTouchedPages(large);
 }
 
 }  // namespace fuzz

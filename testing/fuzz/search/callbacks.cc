@@ -15,7 +15,8 @@ inline namespace fuzz {
 namespace {
 
 // The entries of the evidence, by the addresses of this process. An entry is null if none was free.
-std::map<const void*, RegisteredCallback*>& g_callbacks = *new std::map<const void*, RegisteredCallback*>;
+std::map<const void*, RegisteredCallback*>& g_callbacks =
+    *new std::map<const void*, RegisteredCallback*>;
 
 // Other processes load a shared library at other addresses, so the entry has a file and an offset.
 RegisteredCallback* FindOrAddCallback(std::string_view role, const void* function) {
@@ -36,11 +37,11 @@ RegisteredCallback* FindOrAddCallback(std::string_view role, const void* functio
 }  // namespace
 
 void RecordCallbackRegistered(std::string_view role, const void* function) {
-  if (function == nullptr || RunningInput::purpose() != RunPurpose::kInput || TheEngine().is_under_afl)
+  if (function == nullptr || RunningInput::purpose() != RunPurpose::kInput ||
+      TheEngine().is_under_afl)
     return;
   const HarnessScope harness;
-  if (!g_callbacks.contains(function))
-    g_callbacks[function] = FindOrAddCallback(role, function);
+  if (!g_callbacks.contains(function)) g_callbacks[function] = FindOrAddCallback(role, function);
 }
 
 void RecordCallbackReached(const void* function) {
@@ -55,7 +56,8 @@ void PrintUnreachedCallbacks(CallbackNames names) {
     const std::string source =
         names == CallbackNames::kSource ? DescribeFrameOfUser(entry.place.view()) : "";
     std::fprintf(stderr, "cmapsim: note: no input reached the callback %s: %s\n",
-                 entry.role.view().data(), source.empty() ? entry.place.view().data() : source.c_str());
+                 entry.role.view().data(),
+                 source.empty() ? entry.place.view().data() : source.c_str());
   }
 }
 

@@ -93,7 +93,10 @@ std::string StatusOfLink(int number) {
   if (!UsesKnet()) return "OK";
   std::string status;
   for (const ListedNode& node : TheCluster().nodes) {
-    status += node.id == TheCluster().local_id ? 'n' : !node.links.contains(number) ? 'd' : TheCluster().IsMember(node.id) ? '3' : '1';
+    status += node.id == TheCluster().local_id ? 'n'
+              : !node.links.contains(number)   ? 'd'
+              : TheCluster().IsMember(node.id) ? '3'
+                                               : '1';
   }
   return status;
 }
@@ -140,8 +143,9 @@ cs_error_t KillNode(uint32_t id) {
 Functions CfgFunctions() {
   return {
       CMAPSIM_COMMON_CALLS(corosync_cfg),
-      CMAPSIM_SERVED(corosync_cfg_initialize, (auto handle, auto given),
-                     OpenCfg(function, handle, given == nullptr ? corosync_cfg_callbacks_t() : *given)),
+      CMAPSIM_SERVED(
+          corosync_cfg_initialize, (auto handle, auto given),
+          OpenCfg(function, handle, given == nullptr ? corosync_cfg_callbacks_t() : *given)),
       CMAPSIM_ASKED(corosync_cfg_local_get, (auto handle, auto id),
                     StoreAnswer(id, TheCluster().local_id)),
       CMAPSIM_ASKED(corosync_cfg_get_node_addrs,

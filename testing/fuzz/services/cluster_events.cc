@@ -21,12 +21,15 @@ inline namespace fuzz {
 namespace {
 
 constinit bool g_has_foreign_message = false;
+constinit unsigned g_recorded_events = 0;
 
-// Adds an event to the report. The rounds of a leak check only repeat earlier ones.
+// Adds an event to the report of a finding.
 void RecordEvent(const std::string& text) {
-  RunningInput& input = *RunningInput::Current();
-  if (input.MayInject())
-    input.RecordFactOutsidePlan("after " + FormatDuration(g_host->Now()) + ", " + text);
+  constexpr unsigned kMostEvents = 64;
+  if (g_recorded_events > kMostEvents) return;
+  RunningInput::Current()->RecordFactOutsidePlan(
+      "after " + FormatDuration(g_host->Now()) + ", " +
+      (g_recorded_events++ < kMostEvents ? text : "further events of peers followed"));
 }
 
 // Nodes -------------------------------------------------------------------------------------------
@@ -38,7 +41,8 @@ NodeIds OtherNodes(NodeState state) {
   NodeIds ids;
   for (const ListedNode& node : cluster.nodes) {
     const NodeState its = cluster.IsMember(node.id) ? NodeState::kMember : NodeState::kAbsent;
-    if (node.id != cluster.local_id && (state == NodeState::kAny || state == its)) ids.push_back(node.id);
+    if (node.id != cluster.local_id && (state == NodeState::kAny || state == its))
+      ids.push_back(node.id);
   }
   return ids;
 }
@@ -59,7 +63,8 @@ NodeIds SomeNodesOf(const NodeIds& ids, uint8_t bits) {
 void ChangeOneNode(const ClusterAction& action) {
   const bool returns = action.verb == ClusterVerb::kNodeReturns;
   const bool fails = action.verb == ClusterVerb::kNodeFails;
-  const NodeIds node = OneNodeOf(OtherNodes(returns ? NodeState::kAbsent : NodeState::kMember), action.node);
+  const NodeIds node =
+      OneNodeOf(OtherNodes(returns ? NodeState::kAbsent : NodeState::kMember), action.node);
   if (node.empty()) return;
   if (fails || action.choice % 2 != 0) EndProcessesOfNode(node[0]);
   ChangeMembers(returns ? NodeIds() : node, fails ? NodeIds() : node);
@@ -93,7 +98,8 @@ std::optional<cpg_address> FindOrAddPeer(const ClusterAction& action, Group& gro
   if (node.empty()) return std::nullopt;
   const unsigned choice = action.verb == ClusterVerb::kPeerJoins ? action.choice % 16 : 0;
   const bool is_further = choice >= 14;
-  const uint32_t pid = choice == 13 ? kClientPid : (is_further ? 1000 * choice : 2000) + node[0] % 1000;
+  const uint32_t pid =
+      choice == 13 ? kClientPid : (is_further ? 1000 * choice : 2000) + node[0] % 1000;
   const bool is_member = TheCluster().IsMember(node[0]);
   Processes& list = is_member ? group.peers : group.unreachable;
   const auto known = std::ranges::find_if(list, [&](const cpg_address& each) {
@@ -141,21 +147,24 @@ void SendMessageOfPeer(const ClusterAction& action) {
   const auto sender = [](uint32_t node, uint32_t pid) {
     return MessageSender{node, pid, TheCluster().Find(node)->name};
   };
-  const std::optional<PeerMessage> message = ComposeMessage(
-      action, group.sent, sender(TheCluster().local_id, kClientPid), sender(peer->nodeid, peer->pid));
+  const std::optional<PeerMessage> message =
+      ComposeMessage(action, group.sent, sender(TheCluster().local_id, kClientPid),
+                     sender(peer->nodeid, peer->pid));
   if (!message) return;
   const std::string_view bytes = message->bytes;
   RecordEvent(DescribePeer(*peer) + " sent " + (message->is_exact_copy ? "a copy of " : "") +
               Count(bytes.size(), "byte") + " to " + DescribeGroup(group) + ": " +
               FormatValue(ValueType::kBinary, bytes.substr(0, kShownBytes)));
-  DeliverToGroup(group, *peer, message->bytes, message->is_exact_copy ? &NoteExactCopy : &NoteForeignMessage);
+  DeliverToGroup(group, *peer, message->bytes,
+                 message->is_exact_copy ? &NoteExactCopy : &NoteForeignMessage);
 }
 
 // Faults ------------------------------------------------------------------------------------------
 
 void RefuseNextRequests(const ClusterAction& action) {
   constexpr std::array<unsigned, 8> kCounts = {1, 1, 1, 2, 3, 6, 12, 40};
-  RefuseRequests(action.node % (action.node < 128 ? 2 : 16), kCounts[action.choice % kCounts.size()]);
+  RefuseRequests(action.node % (action.node < 128 ? 2 : 16),
+                 kCounts[action.choice % kCounts.size()]);
 }
 
 void RequestShutdownAsClient(const ClusterAction& action) {
@@ -210,8 +219,25 @@ Nanos ScheduleClusterActions(std::span<const ClusterAction> actions, Nanos begin
 
 }  // namespace
 
-void BeginClusterActions(std::span<const ClusterAction> actions) {
+void ResetServices() {
   g_has_foreign_message = false;
+  g_recorded_events = 0;
+  ResetConnections();
+  ResetGroups();
+  ResetShutdown();
+  ResetMembership({.has_clients = [] { return !ServiceConnections().empty(); },
+                   .on_death =
+                       [] {
+                         EndConnections();
+                         CancelShutdown();
+                       },
+                   .on_ring_of_cpg = &SynchroniseGroups,
+                   .on_ring_of_quorum = &AnnounceNodelists,
+                   .on_quorum = &AnnounceQuorum,
+                   .on_expected_votes = &AnnounceExpectedVotes});
+}
+
+void BeginClusterActions(std::span<const ClusterAction> actions) {
   ScheduleClusterActions(actions, 0);
   g_host->time().RunDueEvents();
 }

@@ -9,6 +9,8 @@
 namespace cmapsim {
 inline namespace fuzz {
 
+// Call this before each run. It resets all of the other services.
+void ResetServices();
 // Call this once in each run, before the program starts. The actions must outlive the run.
 void BeginClusterActions(std::span<const ClusterAction> actions);
 // Undoes their effect now, and repeats them from a second later on. Returns how long that takes.

@@ -12,8 +12,6 @@
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
-#include "testing/fuzz/services/cpg_groups.h"
-#include "testing/fuzz/services/shutdown.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -24,6 +22,7 @@ constexpr uint64_t kFirstHandle = uint64_t{0x6b8b4567} << 32;
 std::deque<ServiceConnection> g_connections;
 constinit unsigned g_passing_requests = 0;
 constinit unsigned g_refused_requests = 0;
+constinit Nanos g_refusals_end_ns = kForever;
 constinit UsedServices g_imported;
 constinit bool g_needs_cluster_keys = false;
 
@@ -55,6 +54,7 @@ cs_error_t WithConnection(std::string_view function, uint64_t handle, const auto
 
 // The list has the requests with CS_LIB_FLOW_CONTROL_REQUIRED whose library returns that error.
 bool IsRefused(std::string_view function) {
+  constexpr Nanos kLongestSynchronisation = 30 * kSecond;  // votequorum's wait for a device
   constexpr std::string_view kRefusable[] = {"cpg_join",
                                              "cpg_leave",
                                              "cpg_mcast_joined",
@@ -64,12 +64,15 @@ bool IsRefused(std::string_view function) {
                                              "corosync_cfg_trackstop",
                                              "corosync_cfg_try_shutdown"};
   RunningInput& input = *RunningInput::Current();
-  if (g_refused_requests == 0 || !input.MayInject() || std::ranges::count(kRefusable, function) == 0)
+  if (g_refused_requests == 0 || !input.MayInject() ||
+      std::ranges::count(kRefusable, function) == 0)
     return false;
   if (g_passing_requests > 0) {
     --g_passing_requests;
     return false;
   }
+  g_refusals_end_ns = std::min(g_refusals_end_ns, g_host->Now() + kLongestSynchronisation);
+  if (g_host->Now() > g_refusals_end_ns) return false;
   --g_refused_requests;
   input.NoteInjection();
   input.RecordFactOutsidePlan("corosync has refused " + std::string(function) +
@@ -141,28 +144,25 @@ void ServiceConnection::Send(EventSocket::Event event, Nanos delay_ns) const {
   if (IsAlive()) socket->Send(std::move(event), TimeUntilSynchronised() + delay_ns);
 }
 
-void ResetServices() {
+void ResetConnections() {
   g_connections.clear();
   g_passing_requests = g_refused_requests = 0;
-  ResetMembership();
-  ResetGroups();
-  ResetShutdown();
 }
 
 void EndConnections() {
   for (ServiceConnection& connection : g_connections) {
     if (connection.IsAlive()) connection.socket->End();
   }
-  CancelShutdown();
 }
 
 void RefuseRequests(unsigned passing, unsigned count) {
   g_passing_requests = passing;
   g_refused_requests = count;
+  g_refusals_end_ns = kForever;
 }
 
 cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
- NamedCallbacks callbacks, const void* context) {
+                          NamedCallbacks callbacks, const void* context) {
   return ServeAsHostCall(function, [&] {
     if (!g_host->service().alive()) return CS_ERR_LIBRARY;
     FollowMembership();
@@ -223,7 +223,8 @@ cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
     const bool is_request = connection.service == "cpg";
     const cs_error_t result = is_request && !connection.IsAlive() ? CS_ERR_LIBRARY : CS_OK;
     connection.is_finalized = true;
-    if (connection.service == "corosync" && connection.IsAlive()) StopTrackingShutdown(connection);
+    if (connection.on_finalize != nullptr && connection.IsAlive())
+      connection.on_finalize(connection);
     RecordClosed(HandleKind::kConnection, ~connection.handle, 0);
     CloseIfUnused(connection);
     return result;
@@ -263,11 +264,12 @@ extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, soc
 void ServeOtherServices(const LoadedFile& file) {
   Functions served = NameFunctions();
   served["getsockopt"] = Address(&__wrap_getsockopt);
-  for (Functions more : {CfgFunctions(), ShutdownFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
+  for (Functions more : {CfgFunctions(), ShutdownFunctions(), CpgFunctions(), QuorumFunctions()})
+    served.merge(more);
   for (const std::string_view name : file.Imports()) {
     if (!IsOfServedLibrary(name)) continue;
     g_needs_cluster_keys = true;
-    (name.starts_with("cpg_")             ? g_imported.cpg
+    (name.starts_with("cpg_")            ? g_imported.cpg
      : name.starts_with("corosync_cfg_") ? g_imported.cfg
                                          : g_imported.quorum) = true;
     if (served.contains(name)) continue;

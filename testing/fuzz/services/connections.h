@@ -36,7 +36,8 @@ struct ServiceConnection {
   std::any state;  // of that service
   const void* context = nullptr;
   bool is_tracking = false;
-  int fd = -1;  // -1 once cmapsim has closed it
+  void (*on_finalize)(ServiceConnection&) = nullptr;  // unless the service has died
+  int fd = -1;                                        // -1 once cmapsim has closed it
   EventSocket* socket = nullptr;
   bool is_finalized = false;
   // How many dispatches are running. They keep the descriptor open after a finalize.
@@ -70,7 +71,7 @@ using NamedCallbacks = std::initializer_list<std::pair<std::string_view, const v
 
 // Each `function` is the name of a library's function, and begins with that of its service.
 cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
- NamedCallbacks callbacks, const void* context = nullptr);
+                          NamedCallbacks callbacks, const void* context = nullptr);
 // A request. It fails if the service has died since the connection was made.
 cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer);
 // A call that the library answers itself, and so also after the death of the service.
@@ -84,12 +85,17 @@ cs_error_t SetContext(std::string_view function, uint64_t handle, const void* co
 
 // The connections of this input, including the closed ones.
 [[nodiscard]] std::deque<ServiceConnection>& ServiceConnections();
-void ResetServices();
+void ResetConnections();
 // The service has died.
 void EndConnections();
 // Of the next requests that corosync refuses while it synchronises or is overloaded, `passing` are
-// served, and then `count` get CS_ERR_TRY_AGAIN.
+// served, and then `count` get CS_ERR_TRY_AGAIN, for at most 30 s.
 void RefuseRequests(unsigned passing, unsigned count);
+
+// For quorum and votequorum: see MembershipObserver.
+void AnnounceNodelists(const RingChange& change);
+void AnnounceQuorum();
+void AnnounceExpectedVotes();
 
 // The return address of the latest call of these services.
 inline constinit const void* g_caller_of_service = nullptr;
@@ -123,6 +129,7 @@ inline constinit const void* g_caller_of_service = nullptr;
                      SetContext(function, handle, context))
 
 [[nodiscard]] Functions CfgFunctions();
+[[nodiscard]] Functions ShutdownFunctions();  // the rest of cfg
 [[nodiscard]] Functions CpgFunctions();
 [[nodiscard]] Functions QuorumFunctions();  // of votequorum too
 [[nodiscard]] Functions NameFunctions();

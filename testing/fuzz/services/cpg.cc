@@ -3,8 +3,9 @@
 #include <sys/uio.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
-#include <tuple>
+#include <memory>
 #include <utility>
 
 #include "sim/host/machine/virtual_host.h"
@@ -82,8 +83,8 @@ Processes MembersOfGroup(const cpg_name& name) {
 ServiceConnection* MemberOf(const Group& group) {
   for (ServiceConnection& each : ServiceConnections()) {
     const auto* const state = std::any_cast<CpgState>(&each.state);
-    if (state != nullptr && state->is_member && each.IsAlive() && !each.is_finalized && group.name &&
-        IsSameGroup(*state->group, *group.name))
+    if (state != nullptr && state->is_member && each.IsAlive() && !each.is_finalized &&
+        group.name && IsSameGroup(*state->group, *group.name))
       return &each;
   }
   return nullptr;
@@ -139,7 +140,8 @@ cs_error_t Join(ServiceConnection& of, const cpg_name& group) {
   state.is_member = true;
   state.joined_at = g_host->injector().calls();
   if (FindGroup(group) == nullptr) {
-    const auto unnamed = std::ranges::find_if(g_groups, [](const Group& each) { return !each.name; });
+    const auto unnamed =
+        std::ranges::find_if(g_groups, [](const Group& each) { return !each.name; });
     (unnamed == g_groups.end() ? g_groups.emplace_back() : *unnamed).name = group;
   }
   SendGroupConfchg(of, group, {}, {OwnAddress(CPG_REASON_JOIN)}, kRotation);
@@ -178,7 +180,8 @@ cs_error_t Multicast(ServiceConnection& of, std::span<const iovec> parts) {
     Remember(message, FindGroup(*state.group)->sent);
     auto deliver = [&of, group = *state.group, id = TheCluster().local_id,
                     message = std::move(message)]() mutable {
-      CallBack(StateOf(of).model.cpg_deliver_fn, of.handle, &group, id, kClientPid, message.data(), message.size());
+      CallBack(StateOf(of).model.cpg_deliver_fn, of.handle, &group, id, kClientPid, message.data(),
+               message.size());
     };
     of.Send(std::move(deliver), sending_ns + kRotation);
   } else if (size > kLongestAtomicMessage) {
@@ -219,7 +222,8 @@ cs_error_t BeginIteration(ServiceConnection& of, cpg_iteration_type_t type, cons
       return IsSameGroup(one.group, other.group);
     });
     if (first == rest.rend()) {
-      rest.push_back(type == CPG_ITERATION_NAME_ONLY ? cpg_iteration_description_t{one.group, 0, 0} : one);
+      rest.push_back(type == CPG_ITERATION_NAME_ONLY ? cpg_iteration_description_t{one.group, 0, 0}
+                                                     : one);
     } else if (type != CPG_ITERATION_NAME_ONLY) {
       rest.insert(first.base() - 1, one);
     }
@@ -282,33 +286,37 @@ void AnnounceGroupChange(const Group& group, const Processes& left, const Proces
     SendGroupConfchg(*to, *group.name, left, joined, 0);
 }
 
-// The message has a block of its exact size, so that the sanitizer sees a read beyond its end.
+// The message gets a block of the sanitizer's own malloc, so that a read beyond its end is seen.
 void DeliverToGroup(const Group& group, const cpg_address& sender, const std::string& message,
                     void (*on_delivery)()) {
   ServiceConnection* const to = MemberOf(group);
   if (to == nullptr) return;
-  std::vector<char> bytes(std::max<size_t>(message.size(), 1));
-  std::ranges::copy(message, bytes.begin());
-  to->Send([=, name = *group.name, size = message.size(), bytes = std::move(bytes)]() mutable {
+  const std::shared_ptr<char> bytes(static_cast<char*>(std::malloc(message.size())), &std::free);
+  std::ranges::copy(message, bytes.get());
+  to->Send([=, name = *group.name, size = message.size()] {
     on_delivery();
     CallBack(StateOf(*to).model.cpg_deliver_fn, to->handle, &name, sender.nodeid, sender.pid,
-             bytes.data(), size);
+             bytes.get(), size);
   });
 }
 
 // cpg_sync_activate: first all that have left, then all that have joined, and then the ring.
 void SynchroniseGroups(const RingChange& change) {
   const auto is_member = [](uint32_t id) { return TheCluster().IsMember(id); };
-  const auto has_left = [&](uint32_t id) { return !is_member(id) || std::ranges::count(change.left, id) > 0; };
+  const auto has_left = [&](uint32_t id) {
+    return !is_member(id) || std::ranges::count(change.left, id) > 0;
+  };
   for (Group& group : g_groups) {
-    AnnounceGroupChange(group, MoveProcesses(group.peers, group.unreachable, CPG_REASON_NODEDOWN, has_left), {});
-    std::erase_if(group.unreachable, [](const cpg_address& each) { return std::ranges::count(g_restarted, each.nodeid) > 0; });
+    AnnounceGroupChange(
+        group, MoveProcesses(group.peers, group.unreachable, CPG_REASON_NODEDOWN, has_left), {});
+    std::erase_if(group.unreachable, [](const cpg_address& each) {
+      return std::ranges::count(g_restarted, each.nodeid) > 0;
+    });
   }
   g_restarted.clear();
   for (Group& group : g_groups) {
-    Processes joined = MoveProcesses(group.unreachable, group.peers, CPG_REASON_NODEUP, is_member);
-    std::ranges::reverse(joined);
-    AnnounceGroupChange(group, {}, joined);
+    AnnounceGroupChange(
+        group, {}, MoveProcesses(group.unreachable, group.peers, CPG_REASON_NODEUP, is_member));
   }
   for (ServiceConnection& each : ServiceConnections()) {
     if (each.service == "cpg" && !each.is_finalized) SendTotemConfchg(each);

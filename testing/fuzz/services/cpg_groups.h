@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "testing/fuzz/services/membership.h"
+
 namespace cmapsim {
 inline namespace fuzz {
 
@@ -26,6 +28,8 @@ struct Group {
 // In the order in which the program has first joined them.
 [[nodiscard]] std::deque<Group>& TheGroups();
 void ResetGroups();
+// Moves the peers of the nodes that have left or joined, and announces that and the ring.
+void SynchroniseGroups(const RingChange& change);
 // Call this before the ring changes in which that node leaves or joins. Its peers do not return.
 void EndProcessesOfNode(uint32_t id);
 

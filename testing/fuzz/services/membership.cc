@@ -10,7 +10,6 @@
 #include "sim/core/text.h"
 #include "sim/service/cmap/rules.h"
 #include "testing/fuzz/running_input.h"
-#include "testing/fuzz/services/connections.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -26,8 +25,9 @@ constexpr std::string_view kStatusSuffix = ".status";
 struct DaemonState {
   Votequorum votes;
   QuorumDevice device = {};
-  KeyValues published = {};   // the keys of votequorum, as it has last set them
-  Nanos window_end_ns = 0;    // of last_man_standing
+  std::set<uint32_t> joined = {};  // according to `runtime.members`
+  KeyValues published = {};        // the keys of votequorum, as it has last set them
+  Nanos window_end_ns = 0;         // of last_man_standing
   Nanos synchronised_ns = 0;
   // What has happened since the last UpdateMembership.
   bool is_update_due = false;
@@ -36,6 +36,7 @@ struct DaemonState {
   std::set<uint32_t> have_left = {};
 };
 
+constinit MembershipObserver g_observer = {};
 std::optional<ClusterView> g_cluster;
 std::optional<DaemonState> g_daemon;
 std::set<uint32_t> g_known_nodes;  // listed, or joined, at some time of this run
@@ -47,18 +48,12 @@ std::string StatusOfNode(uint32_t id) {
       std::string(kMemberPrefix).append(std::to_string(id)).append(kStatusSuffix));
 }
 
-// With `ever`, the result also has the nodes that have left. If a plan has no `runtime.members`,
-// each listed node is a member.
-NodeIds ReadMembers(bool ever = false) {
-  const bool has_statuses = !StatusOfNode(g_cluster->local_id).empty();
-  NodeIds members;
-  for (const ListedNode& node : g_cluster->nodes) {
-    const std::string status = StatusOfNode(node.id);
-    if (node.id == g_cluster->local_id || (status.empty() ? !has_statuses : ever || status == "joined"))
-      members.push_back(node.id);
+NodeIds ListedNodesAmong(const std::set<uint32_t>& ids) {
+  NodeIds listed;
+  for (const uint32_t id : ids) {
+    if (g_cluster->Find(id) != nullptr) listed.push_back(id);
   }
-  members.erase(std::ranges::unique(members).begin(), members.end());
-  return members;
+  return listed;
 }
 
 void TakeMemberStep(uint32_t id, bool joined) {
@@ -79,7 +74,7 @@ void TakeServiceStep(ServiceAction action) {
 void EvictUnlistedNodes() {
   for (const ListedNode& node : g_cluster->nodes) g_known_nodes.insert(node.id);
   for (const uint32_t id : g_known_nodes) {
-    if (g_cluster->Find(id) == nullptr && StatusOfNode(id) == "joined") TakeMemberStep(id, false);
+    if (g_cluster->Find(id) == nullptr && g_daemon->joined.erase(id) > 0) TakeMemberStep(id, false);
   }
 }
 
@@ -100,7 +95,7 @@ void PublishKeysOfVotequorum() {
 }
 
 void BeginNextService() {
-  if (ServiceConnections().empty()) return;
+  if (!g_observer.has_clients()) return;
   g_daemon->synchronised_ns = g_host->Now() + TimeUntilSynchronised() + kSynchronisationOfService;
 }
 
@@ -121,10 +116,9 @@ void FormRing(NodeIds members, const RingChange& change) {
   SetWindowOfLastManStanding(g_daemon->votes.BeginRing(*g_cluster));
   g_daemon->device.AwaitPollForNewRing(TheKeys());
   BeginNextService();
-  SynchroniseGroups(change);
+  g_observer.on_ring_of_cpg(change);
   BeginNextService();
-  AnnounceQuorumNodelist(change);
-  AnnounceVotequorumNodelist();
+  g_observer.on_ring_of_quorum(change);
   g_daemon->votes.ExchangeVotes(*g_cluster);
   BeginNextService();
 }
@@ -133,7 +127,7 @@ void FormRing(NodeIds members, const RingChange& change) {
 void EndRingUnlessDeviceIsAwaited() {
   if (!g_daemon->votes.is_synchronising() || g_daemon->device.IsAwaited()) return;
   g_daemon->votes.EndRing();
-  AnnounceQuorum();
+  g_observer.on_quorum();
 }
 
 void ScheduleUpdate() {
@@ -149,9 +143,13 @@ void WatchKey(std::string_view key, const cmap::ValueView* value) {
   if (!key.starts_with(kMemberPrefix) || !key.ends_with(kStatusSuffix)) return;
   key.remove_prefix(kMemberPrefix.size());
   const auto id = ParseNumber<uint32_t>(key.substr(0, key.find('.')));
-  if (!id || *id == g_cluster->local_id) return;
+  if (!id || *id == g_cluster->local_id || value == nullptr || value->type != ValueType::kString)
+    return;
+  // Any client can write this key, so other values say nothing about the node.
+  const std::string_view status = cmap::BeforeNul(value->bytes);
+  if (status == "joined") g_daemon->joined.insert(*id);
+  if (status == "left" && g_daemon->joined.erase(*id) > 0) g_daemon->have_left.insert(*id);
   g_known_nodes.insert(*id);
-  if (value == nullptr || cmap::BeforeNul(value->bytes) != "joined") g_daemon->have_left.insert(*id);
   ScheduleUpdate();
 }
 
@@ -164,17 +162,27 @@ void StartDaemon() {
   g_daemon.emplace(DaemonState{.votes = Votequorum(TheKeys(), *g_cluster, tracked_votes)});
   g_cluster->members = {g_cluster->local_id};
   g_cluster->ring = g_ring += kRingStep;
+  std::set<uint32_t> seen = {g_cluster->local_id};
+  g_daemon->joined = seen;
+  // If a plan has no `runtime.members`, each listed node is a member.
+  const bool has_statuses = !StatusOfNode(g_cluster->local_id).empty();
+  for (const ListedNode& node : g_cluster->nodes) g_known_nodes.insert(node.id);
+  for (const uint32_t id : g_known_nodes) {
+    const std::string status = StatusOfNode(id);
+    if (status.empty() && (has_statuses || g_cluster->Find(id) == nullptr)) continue;
+    seen.insert(id);
+    if (status != "left") g_daemon->joined.insert(id);
+  }
   EvictUnlistedNodes();
-  for (const bool ever : {true, false}) {
-    NodeIds members = ReadMembers(ever);
+  for (NodeIds members : {ListedNodesAmong(seen), ListedNodesAmong(g_daemon->joined)}) {
     if (members == g_cluster->members) continue;
     FormRing(std::move(members), {});
     EndRingUnlessDeviceIsAwaited();
   }
-  SynchroniseGroups({});
+  g_observer.on_ring_of_cpg({});
   g_daemon->synchronised_ns = 0;
-  g_daemon->votes.on_quorum_change = &AnnounceQuorum;
-  g_daemon->votes.on_expected_votes = &AnnounceExpectedVotes;
+  g_daemon->votes.on_quorum_change = g_observer.on_quorum;
+  g_daemon->votes.on_expected_votes = g_observer.on_expected_votes;
   // The first keys already describe the cluster of all nodes, or have values of the user's plan.
   if (!is_restart && g_cluster->members.size() == g_cluster->nodes.size()) {
     g_daemon->published = g_daemon->votes.Keys();
@@ -186,7 +194,7 @@ void StartDaemon() {
 
 void AfterServiceDeath() {
   g_host->service().maps().SetWatch(nullptr);
-  EndConnections();
+  g_observer.on_death();
 }
 
 void AfterServiceRestart() { g_daemon ? StartDaemon() : g_cluster.reset(); }
@@ -203,7 +211,8 @@ void RunScheduled(int64_t number) {
 
 }  // namespace
 
-void ResetMembership() {
+void ResetMembership(const MembershipObserver& observer) {
+  g_observer = observer;
   g_host->service().SetOtherServices(
       {&AfterServiceDeath, &AfterServiceRestart, &AfterReload, &RunScheduled});
   g_host->service().maps().SetWatch(nullptr);
@@ -257,11 +266,12 @@ void UpdateMembership() {
   EvictUnlistedNodes();
   daemon.is_update_due = false;
 
-  NodeIds members = ReadMembers();
+  NodeIds members = ListedNodesAmong(daemon.joined);
   const std::set<uint32_t> have_left = std::exchange(daemon.have_left, {});
   RingChange change;
   for (const uint32_t id : g_cluster->members) {
-    if (have_left.contains(id) || !std::ranges::binary_search(members, id)) change.left.push_back(id);
+    if (have_left.contains(id) || !std::ranges::binary_search(members, id))
+      change.left.push_back(id);
   }
   for (const uint32_t id : members) {
     if (have_left.contains(id) || !g_cluster->IsMember(id)) change.joined.push_back(id);

@@ -23,8 +23,18 @@ struct RingChange {
   NodeIds joined;
 };
 
+// How the model reaches the services, which notify their clients in these functions.
+struct MembershipObserver {
+  bool (*has_clients)();
+  void (*on_death)();
+  void (*on_ring_of_cpg)(const RingChange& change);
+  void (*on_ring_of_quorum)(const RingChange& change);  // and of votequorum
+  void (*on_quorum)();
+  void (*on_expected_votes)();
+};
+
 // Call this before each run.
-void ResetMembership();
+void ResetMembership(const MembershipObserver& observer);
 // From now until the end of the run, the model follows the service.
 void FollowMembership();
 
@@ -50,13 +60,6 @@ void ShutDownService();
 void RunAt(Nanos at_ns, std::function<void()> function);
 // The same for a timer of the service's present process.
 void SetServiceTimer(Nanos at_ns, std::function<void()> function);
-
-// The services define these, and notify their clients in them.
-void SynchroniseGroups(const RingChange& change);
-void AnnounceQuorumNodelist(const RingChange& change);
-void AnnounceVotequorumNodelist();
-void AnnounceQuorum();
-void AnnounceExpectedVotes();
 
 }  // namespace fuzz
 }  // namespace cmapsim

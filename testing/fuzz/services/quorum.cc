@@ -102,7 +102,8 @@ cs_error_t StopTracking(ServiceConnection& connection) {
   return CS_OK;
 }
 
-cs_error_t OpenVotequorum(std::string_view function, uint64_t* handle, votequorum_callbacks_t given) {
+cs_error_t OpenVotequorum(std::string_view function, uint64_t* handle,
+                          votequorum_callbacks_t given) {
   return OpenConnection(function, handle, VotequorumState{given},
                         {CMAPSIM_NAMED(given, votequorum_quorum_notify_fn),
                          CMAPSIM_NAMED(given, votequorum_expectedvotes_notify_fn),
@@ -160,11 +161,8 @@ bool IsCurrentRing(votequorum_ring_id_t ring) {
 
 }  // namespace
 
-void AnnounceQuorumNodelist(const RingChange& change) {
+void AnnounceNodelists(const RingChange& change) {
   ForEachTracker("quorum", [&change](ServiceConnection& to) { SendQuorumNodelist(to, change); });
-}
-
-void AnnounceVotequorumNodelist() {
   ForEachTracker("votequorum", [](ServiceConnection& to) {
     SendVotequorumNodelist(to, VotesStateOf(to).context);
   });
@@ -172,13 +170,15 @@ void AnnounceVotequorumNodelist() {
 
 void AnnounceQuorum() {
   ForEachTracker("quorum", &SendQuorum);
-  ForEachTracker("votequorum", [](ServiceConnection& to) { SendVotes(to, VotesStateOf(to).context); });
+  ForEachTracker("votequorum",
+                 [](ServiceConnection& to) { SendVotes(to, VotesStateOf(to).context); });
 }
 
 void AnnounceExpectedVotes() {
   ForEachTracker("votequorum", [](ServiceConnection& to) {
     to.Send([&to, state = VotesStateOf(to), expected = TheVotes().expected()] {
-      CallBack(state.callbacks.votequorum_expectedvotes_notify_fn, to.handle, state.context, expected);
+      CallBack(state.callbacks.votequorum_expectedvotes_notify_fn, to.handle, state.context,
+               expected);
     });
   });
 }
@@ -191,7 +191,8 @@ Functions QuorumFunctions() {
                      OpenQuorumWithModelV0(function, arguments...)),
       CMAPSIM_SERVED(quorum_model_initialize, (auto... arguments),
                      OpenQuorum(function, arguments...)),
-      CMAPSIM_ASKED(quorum_getquorate, (auto handle, auto is_quorate), StoreAnswer(is_quorate, TheVotes().is_quorate())),
+      CMAPSIM_ASKED(quorum_getquorate, (auto handle, auto is_quorate),
+                    StoreAnswer(is_quorate, TheVotes().is_quorate())),
       CMAPSIM_ASKED(quorum_trackstart, (auto handle, auto flags), TrackQuorum(connection, flags)),
       CMAPSIM_ASKED(quorum_trackstop, (auto handle), StopTracking(connection)),
       CMAPSIM_COMMON_CALLS(votequorum),
@@ -201,7 +202,7 @@ Functions QuorumFunctions() {
           OpenVotequorum(function, handle, given == nullptr ? votequorum_callbacks_t() : *given)),
       CMAPSIM_ASKED(votequorum_getinfo, (auto handle, auto id, auto info), GetVotes(id, *info)),
       CMAPSIM_ASKED(votequorum_trackstart, (auto handle, auto context, auto flags),
- TrackVotes(connection, context, flags)),
+                    TrackVotes(connection, context, flags)),
       CMAPSIM_ASKED(votequorum_trackstop, (auto handle),
                     std::exchange(connection.is_tracking, false) ? CS_OK : CS_ERR_NOT_EXIST),
       CMAPSIM_SERVED(votequorum_qdevice_register, (auto handle, auto name),

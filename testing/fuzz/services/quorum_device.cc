@@ -9,7 +9,8 @@ inline namespace fuzz {
 namespace {
 
 Nanos DeadlineFromKey(const KeyReader& keys, std::string_view key, uint32_t usual_ms) {
-  return g_host->Now() + keys.NumberOfType(key, ValueType::kUInt32).value_or(usual_ms) * kMillisecond;
+  return g_host->Now() +
+         keys.NumberOfType(key, ValueType::kUInt32).value_or(usual_ms) * kMillisecond;
 }
 
 }  // namespace

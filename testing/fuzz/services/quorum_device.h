@@ -21,8 +21,8 @@ class QuorumDevice {
   cs_error_t Rename(std::string_view name, std::string_view new_name);
   cs_error_t SetMasterWins(std::string_view name, bool master_wins);
   cs_error_t Poll(std::string_view name, bool casts_vote, bool knows_ring, const KeyReader& keys);
-  // The members have changed. votequorum waits for the next poll of a living device, which gets more
-  // time for it.
+  // The members have changed. votequorum waits for the next poll of a living device, which gets
+  // more time for it.
   void AwaitPollForNewRing(const KeyReader& keys);
 
   // Empty if none has registered.

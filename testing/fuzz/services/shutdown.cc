@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "sim/host/machine/virtual_host.h"
+#include "testing/fuzz/services/connections.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -21,28 +22,25 @@ struct ShutdownRequest {
   std::optional<cs_error_t> result = {};
 };
 
-std::deque<ShutdownRequest> g_requests;  // of this run
+std::deque<ShutdownRequest> g_requests;          // of this run
 constinit ShutdownRequest* g_request = nullptr;  // the pending one
 
 bool TracksShutdown(const ServiceConnection& connection) {
   return connection.is_tracking && connection.IsAlive() && connection.service == "corosync";
 }
 
-void SendShutdownRequest(ServiceConnection& to, corosync_cfg_shutdown_flags_t flags) {
-  to.Send([=, &to] {
+void AskAboutShutdown(ServiceConnection& to) {
+  g_request->replies[to.handle].reset();
+  to.Send([&to, flags = g_request->flags] {
     CallBack(std::any_cast<corosync_cfg_callbacks_t&>(to.state).corosync_cfg_shutdown_callback,
              to.handle, flags);
   });
 }
 
-void AskAboutShutdown(ServiceConnection& tracker) {
-  g_request->replies[tracker.handle].reset();
-  SendShutdownRequest(tracker, g_request->flags);
-}
-
 void DecideShutdown(bool has_timed_out = false) {
   const auto count = [](std::optional<bool> reply) {
-    return std::ranges::count_if(g_request->replies, [=](const auto& each) { return each.second == reply; });
+    return std::ranges::count_if(g_request->replies,
+                                 [=](const auto& each) { return each.second == reply; });
   };
   if (count(std::nullopt) > 0 && !has_timed_out) return;
   const bool exits = count(true) == std::ssize(g_request->replies) ||
@@ -53,21 +51,18 @@ void DecideShutdown(bool has_timed_out = false) {
 
 // `requester` is null for another client.
 const ShutdownRequest* BeginShutdown(corosync_cfg_shutdown_flags_t flags,
-                                               const ServiceConnection* requester) {
-  const ShutdownRequest* const request = g_request = &g_requests.emplace_back(ShutdownRequest{flags});
+                                     const ServiceConnection* requester) {
+  const ShutdownRequest* const request = g_request =
+      &g_requests.emplace_back(ShutdownRequest{flags});
   for (ServiceConnection& each : ServiceConnections()) {
     if (TracksShutdown(each) && &each != requester) AskAboutShutdown(each);
   }
   DecideShutdown();
   const Nanos timeout_ns =
-      TheKeys().NumberOfType("cfg.shutdown_timeout", ValueType::kUInt32).value_or(5000) * kMillisecond;
+      TheKeys().NumberOfType("cfg.shutdown_timeout", ValueType::kUInt32).value_or(5000) *
+      kMillisecond;
   SetServiceTimer(g_host->Now() + timeout_ns, [request] {
-    if (request->result) return;
-    DecideShutdown(/*has_timed_out=*/true);
-    // corosync reports the timeout with the same event as the request.
-    for (ServiceConnection& each : ServiceConnections()) {
-      if (TracksShutdown(each)) SendShutdownRequest(each, request->flags);
-    }
+    if (!request->result) DecideShutdown(/*has_timed_out=*/true);
   });
   return request;
 }
@@ -92,7 +87,13 @@ cs_error_t ReplyToShutdown(const ServiceConnection& of, bool agrees) {
   return CS_OK;
 }
 
+// That counts as the connection's consent to a pending request.
+void StopTrackingShutdown(ServiceConnection& of) {
+  if (std::exchange(of.is_tracking, false)) ReplyToShutdown(of, /*agrees=*/true);
+}
+
 cs_error_t TrackShutdown(ServiceConnection& of) {
+  of.on_finalize = &StopTrackingShutdown;
   if (!std::exchange(of.is_tracking, true) && g_request != nullptr) AskAboutShutdown(of);
   return CS_OK;
 }
@@ -100,13 +101,12 @@ cs_error_t TrackShutdown(ServiceConnection& of) {
 }  // namespace
 
 bool RequestShutdown(bool is_regardless) {
-  if (g_request != nullptr || std::ranges::none_of(ServiceConnections(), &TracksShutdown)) return false;
-  BeginShutdown(is_regardless ? COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS : COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST, nullptr);
+  if (g_request != nullptr || std::ranges::none_of(ServiceConnections(), &TracksShutdown))
+    return false;
+  BeginShutdown(
+      is_regardless ? COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS : COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST,
+      nullptr);
   return true;
-}
-
-void StopTrackingShutdown(ServiceConnection& connection) {
-  if (std::exchange(connection.is_tracking, false)) ReplyToShutdown(connection, /*agrees=*/true);
 }
 
 void CancelShutdown() { g_request = nullptr; }
@@ -119,8 +119,10 @@ void ResetShutdown() {
 Functions ShutdownFunctions() {
   return {
       CMAPSIM_ASKED(corosync_cfg_trackstart, (auto handle, auto), TrackShutdown(connection)),
-      CMAPSIM_ASKED(corosync_cfg_trackstop, (auto handle), (StopTrackingShutdown(connection), CS_OK)),
-      CMAPSIM_ASKED(corosync_cfg_try_shutdown, (auto handle, auto flags), TryShutdown(connection, flags)),
+      CMAPSIM_ASKED(corosync_cfg_trackstop, (auto handle),
+                    (StopTrackingShutdown(connection), CS_OK)),
+      CMAPSIM_ASKED(corosync_cfg_try_shutdown, (auto handle, auto flags),
+                    TryShutdown(connection, flags)),
       CMAPSIM_ASKED(corosync_cfg_replyto_shutdown, (auto handle, auto reply),
                     ReplyToShutdown(connection, reply != COROSYNC_CFG_SHUTDOWN_FLAG_NO)),
   };

@@ -2,23 +2,16 @@
 // connections that track cfg, and exits if all of them agree in time (exec/cfg.c).
 #pragma once
 
-#include "testing/fuzz/loaded_file.h"
-#include "testing/fuzz/services/connections.h"
-
 namespace cmapsim {
 inline namespace fuzz {
 
 // Another client makes the request. Returns false, and does nothing, if the program does not track
 // cfg or a request is pending.
 bool RequestShutdown(bool is_regardless);
-// That counts as the connection's consent to a pending request.
-void StopTrackingShutdown(ServiceConnection& connection);
 // Call this when the service has died.
 void CancelShutdown();
 // Call this before each run.
 void ResetShutdown();
-
-[[nodiscard]] Functions ShutdownFunctions();
 
 }  // namespace fuzz
 }  // namespace cmapsim

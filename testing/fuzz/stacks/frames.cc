@@ -63,7 +63,9 @@ std::string FirstFrameOfUser(const Frames& frames) {
   return FirstPlaceOfUser(std::move(places));
 }
 
-std::string DescribeFrameOfUser(std::string_view place) { return FirstPlaceOfUser({std::string(place)}); }
+std::string DescribeFrameOfUser(std::string_view place) {
+  return FirstPlaceOfUser({std::string(place)});
+}
 
 std::string PathOfFuzzHost() {
   const std::string frame = OffsetAndFileOf(reinterpret_cast<const void*>(&PathOfFuzzHost));

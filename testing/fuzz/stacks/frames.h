@@ -26,7 +26,7 @@ struct Frames {
 
 // Empty if there is no such frame, or if cmapsim's stack printer is not installed.
 [[nodiscard]] std::string FirstFrameOfUser(const Frames& frames);
-// Returns "0x1a2b /path/of/file", which is the same in each process, or nothing outside of any file.
+// Returns "0x1a2b /path/of/file", which is the same in each process. Empty outside of any file.
 [[nodiscard]] std::string OffsetAndFileOf(const void* code);
 // FirstFrameOfUser for one such place.
 [[nodiscard]] std::string DescribeFrameOfUser(std::string_view place);

@@ -1,0 +1,129 @@
+#include "testing/fuzz/inputs/cluster_actions.h"
+
+#include <gtest/gtest.h>
+
+#include <array>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "testing/fuzz/inputs/input.h"
+#include "testing/fuzz/inputs/mutator.h"
+
+namespace cmapsim {
+inline namespace fuzz {
+namespace {
+
+using namespace std::string_literals;
+
+FuzzTarget ProgramThatUses(UsedServices services) {
+  FuzzTarget target = *ReadTarget({.run = [] {}});
+  target.is_main = true;
+  target.services = services;
+  return target;
+}
+
+std::vector<ClusterAction> DecodeClusterActions(const std::string& actions, Plan& plan,
+                                                unsigned faults = kAllFaultKinds,
+                                                UsedServices services = {true, true, true}) {
+  const FuzzTarget target = ProgramThatUses(services);
+  const std::string input = FormatHeader({kNewestFormat, faults}) + actions;
+  return InputDecoder(target).Decode(InputBytes(input), plan).cluster_actions;
+}
+
+// Users store inputs, so this table must never change.
+TEST(ClusterActions, EachByteKeepsItsVerb) {
+  std::vector<int> verbs;
+  for (uint8_t byte = 0; byte < 32; ++byte) {
+    const ClusterVerbRow* const row = RowOfVerbByte(byte);
+    verbs.push_back(row == nullptr ? -1 : static_cast<int>(row->verb));
+  }
+  EXPECT_EQ(verbs, (std::vector{-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, 0,  0,  1,  2,  3,  3,
+                                4,  5,  5,  5,  6,  7,  7,  8,  9,  10, 10, 10, 10, 11, 12, 12}));
+}
+
+TEST(ClusterActions, HaveTheirTimesFieldsAndEdits) {
+  Plan plan;
+  const auto actions = DecodeClusterActions(
+      "\x06\x0c\1\2\3"
+      "\xc6\x19\4\5\6\7\x08\x09\2hi"
+      "\xe6\x1e\0\0\0\0\1\0\1!"s,
+      plan);
+  ASSERT_EQ(actions.size(), 2U);
+  EXPECT_EQ(actions[0].verb, ClusterVerb::kPartition);
+  EXPECT_EQ(actions[0].at_ns, 0);
+  EXPECT_EQ((std::array{actions[0].node, actions[0].group, actions[0].choice}),
+            (std::array<uint8_t, 3>{1, 2, 3}));
+  EXPECT_EQ(actions[1].at_ns, 1100 * kMillisecond);
+  ASSERT_EQ(actions[1].edits.size(), 2U);
+  EXPECT_EQ(actions[1].edits[0].ids, 7);
+  EXPECT_EQ(actions[1].edits[0].position, 0x908);
+  EXPECT_EQ(actions[1].edits[0].bytes, "hi");
+  EXPECT_EQ(actions[1].edits[1].bytes, "!");
+}
+
+TEST(ClusterActions, ASingleNodeGetsOthersOnlyIfAnActionNeedsThem) {
+  Plan plan;
+  EXPECT_EQ(DecodeClusterActions("\x46\x15\0\0\0"s, plan).size(), 1U);
+  EXPECT_TRUE(plan.steps.empty());
+  DecodeClusterActions("\x46\x0a\0\0\0"s, plan);
+  ASSERT_EQ(plan.steps.size(), 2U);
+  EXPECT_EQ(plan.steps[1].node, 3U);
+  EXPECT_EQ(plan.steps[1].after_ns, 0);
+}
+
+TEST(ClusterActions, NeedTheirKindOfFaultAndTheirService) {
+  const std::string copy_and_shutdown = "\x46\x18\0\0\0\x46\x17\0\0\0"s;
+  Plan plan;
+  EXPECT_EQ(DecodeClusterActions(copy_and_shutdown, plan, CMAPSIM_MESSAGES).at(0).verb,
+            ClusterVerb::kCopy);
+  EXPECT_EQ(DecodeClusterActions(copy_and_shutdown, plan, CMAPSIM_ERRORS).at(0).verb,
+            ClusterVerb::kShutdown);
+  EXPECT_TRUE(DecodeClusterActions(copy_and_shutdown, plan, 0).empty());
+  EXPECT_TRUE(
+      DecodeClusterActions(copy_and_shutdown, plan, kAllFaultKinds, {.quorum = true}).empty());
+}
+
+TEST(ClusterActions, TheMutatorWritesEachVerb) {
+  const FuzzTarget target = ProgramThatUses({true, true, true});
+  const InputDecoder decoder(target);
+  const auto keep = [](uint8_t* /*data*/, size_t size, size_t /*most*/) { return size; };
+  std::set<ClusterVerb> verbs;
+  for (unsigned seed = 0; seed < 200; ++seed) {
+    std::array<uint8_t, 138> bytes;
+    const size_t size = Mutate(decoder, bytes, 0, seed, keep, {.is_replay = false});
+    Plan plan;
+    for (const ClusterAction& action : decoder.Decode({bytes.data(), size}, plan).cluster_actions)
+      verbs.insert(action.verb);
+  }
+  EXPECT_EQ(verbs.size(), static_cast<size_t>(ClusterVerb::kEdit));
+}
+
+PeerMessage EditedCopyOf(const std::string& sent, MessageEdit edit) {
+  const ClusterAction action = {.verb = ClusterVerb::kEditedCopy, .edits = {std::move(edit)}};
+  return ComposeMessage(action, {&sent, 1}, {1, 0x4242, "a"}, {2, 0x5151, "bee"}).value();
+}
+
+TEST(PeerMessage, GetsTheIdentityOfItsSender) {
+  const PeerMessage message = EditedCopyOf("\1\0\0\0\0\0\0\1BB\0\0a\0\0\0"s, {.ids = 2});
+  EXPECT_EQ(message.bytes, "\1\0\0\0\0\0\0\2QQ\0\0bee\0"s);
+  EXPECT_FALSE(message.is_exact_copy);
+}
+
+TEST(PeerMessage, IsOverwrittenCutOrPadded) {
+  EXPECT_EQ(EditedCopyOf("abcdefgh", {0, 0x2001, "XY"}).bytes, "abcdXYgh");
+  EXPECT_EQ(EditedCopyOf("abcdefgh", {0, 0x1801, "XY"}).bytes, "abcdXY");
+  EXPECT_EQ(EditedCopyOf("abcdefgh", {0, 0x1003, "XY"}).bytes, "abcdefgh\0\0\0\0"s);
+  EXPECT_TRUE(EditedCopyOf("abcdefgh", {0, 0x2001, "ef"}).is_exact_copy);
+}
+
+TEST(PeerMessage, ACopyNeedsAnOriginal) {
+  EXPECT_FALSE(ComposeMessage({.verb = ClusterVerb::kCopy}, {}, {}, {}));
+  const ClusterAction own = {.verb = ClusterVerb::kOwnMessage, .edits = {{.bytes = "own"}}};
+  EXPECT_EQ(ComposeMessage(own, {}, {}, {})->bytes, "own");
+}
+
+}  // namespace
+}  // namespace fuzz
+}  // namespace cmapsim
