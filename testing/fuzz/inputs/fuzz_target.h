@@ -23,7 +23,7 @@ inline constexpr size_t kMostKeysOfAByte = 248;
 struct UsedServices {
   bool cfg = false;
   bool cpg = false;
-  bool quorum = false;  // or votequorum
+  bool quorum = false;  // or votequorum, or only the keys of that
 
   [[nodiscard]] bool any() const { return cfg || cpg || quorum; }
 };

@@ -24,7 +24,6 @@ constinit unsigned g_passing_requests = 0;
 constinit unsigned g_refused_requests = 0;
 constinit Nanos g_refusals_end_ns = kForever;
 constinit UsedServices g_imported;
-constinit bool g_needs_cluster_keys = false;
 
 std::string_view ServiceOf(std::string_view function) {
   return function.substr(0, function.find('_'));
@@ -268,7 +267,6 @@ void ServeOtherServices(const LoadedFile& file) {
     served.merge(more);
   for (const std::string_view name : file.Imports()) {
     if (!IsOfServedLibrary(name)) continue;
-    g_needs_cluster_keys = true;
     (name.starts_with("cpg_")            ? g_imported.cpg
      : name.starts_with("corosync_cfg_") ? g_imported.cfg
                                          : g_imported.quorum) = true;
@@ -277,10 +275,10 @@ void ServeOtherServices(const LoadedFile& file) {
     served[name] = Address(kRefusals.at(std::ranges::find(g_unserved, name) - g_unserved.begin()));
   }
   file.Rebind(served);
-  g_needs_cluster_keys = g_needs_cluster_keys || NamesKeyOfVotequorum(file);
+  if (!g_imported.any()) g_imported.quorum = NamesKeyOfVotequorum(file);
 }
 
-bool NeedsClusterKeys() { return g_needs_cluster_keys; }
+bool NeedsClusterKeys() { return g_imported.any(); }
 
 UsedServices ImportedServices() { return g_imported; }
 
