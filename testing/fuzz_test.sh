@@ -90,12 +90,14 @@ compile_clients corpus gcc testing/libcmapsim_fuzz_main.a
 mkdir "$work/inputs"
 printf '\x18\x00\x00\x00\x00' >"$work/inputs/fault"
 ends 0 env CLIENT=select "$work/corpus" "$work/inputs"
-says $'cmapsim: of 2 inputs, 2 connected, 2 reached `settled`, and 1 had a fault injected\ncmapsim: no finding'
+says $'cmapsim: of 2 inputs, 2 connected, 2 reached `settled`, and 1 had a fault injected\ncmapsim: note: no input reached the callback'
+says $'in changed\ncmapsim: no finding'
 ends 0 env CLIENT=reads_other_key "$work/corpus" "$work/inputs"
 says $'lacks, so no input changed them: app.unlisted\n'
 says $'never looked at these of `keys`: app.b, app.c\n'
 ends 0 env CLIENT=only_tracks "$work/corpus" "$work/inputs"
-says $'no input changed them: other.unlisted\ncmapsim: no finding'
+says $'no input changed them: other.unlisted\ncmapsim: note: no input reached the callback'
+says $'in ignores\ncmapsim: no finding'
 ends 2 env CLIENT=does_nothing "$work/corpus" "$work/inputs"
 says 'no input has connected'
 ends 2 env CLIENT=does_nothing "$work/corpus" "$work/inputs/fault"
