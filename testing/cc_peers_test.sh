@@ -31,6 +31,7 @@ finds 1 no-retry 'corosync has refused'
 finds 1 named-sender 'violated: node == g_own'
 finds 77 no-peers 'sent a copy of 16 bytes'
 finds 77 leak 'unreachable blocks'
+finds 1 long-write 'WRITE of size 1'
 finds 1 short-message heap-buffer-overflow
 says 'CMAPSIM_FUZZ_FAULTS=delays,errors,allocations searches without such messages'
 CMAPSIM_FUZZ_FAULTS=delays,errors,allocations fuzz 0 fuzzer 1000 -- short-message

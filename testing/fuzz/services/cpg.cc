@@ -157,6 +157,13 @@ cs_error_t Leave(ServiceConnection& of, const cpg_name& group) {
   return CS_OK;
 }
 
+// The block is of the sanitizer's own malloc, so that an access beyond its end is seen.
+std::shared_ptr<char> CopyForProgram(std::string_view bytes) {
+  std::shared_ptr<char> block(static_cast<char*>(std::malloc(bytes.size())), &std::free);
+  std::ranges::copy(bytes, block.get());
+  return block;
+}
+
 // Keeps the latest messages, for peers to copy.
 void Remember(const std::string& message, std::vector<std::string>& sent) {
   constexpr size_t kMostRemembered = 16;
@@ -178,10 +185,11 @@ cs_error_t Multicast(ServiceConnection& of, std::span<const iovec> parts) {
     for (const iovec& part : parts)
       message.append(static_cast<const char*>(part.iov_base), part.iov_len);
     Remember(message, FindGroup(*state.group)->sent);
-    auto deliver = [&of, group = *state.group, id = TheCluster().local_id,
-                    message = std::move(message)]() mutable {
-      CallBack(StateOf(of).model.cpg_deliver_fn, of.handle, &group, id, kClientPid, message.data(),
-               message.size());
+    // A NUL follows the message, as it mostly does in libcpg's buffer.
+    auto deliver = [&of, size, group = *state.group, id = TheCluster().local_id,
+                    bytes = CopyForProgram({message.c_str(), size + 1})] {
+      CallBack(StateOf(of).model.cpg_deliver_fn, of.handle, &group, id, kClientPid, bytes.get(),
+               size);
     };
     of.Send(std::move(deliver), sending_ns + kRotation);
   } else if (size > kLongestAtomicMessage) {
@@ -286,13 +294,11 @@ void AnnounceGroupChange(const Group& group, const Processes& left, const Proces
     SendGroupConfchg(*to, *group.name, left, joined, 0);
 }
 
-// The message gets a block of the sanitizer's own malloc, so that a read beyond its end is seen.
 void DeliverToGroup(const Group& group, const cpg_address& sender, const std::string& message,
                     void (*on_delivery)()) {
   ServiceConnection* const to = MemberOf(group);
   if (to == nullptr) return;
-  const std::shared_ptr<char> bytes(static_cast<char*>(std::malloc(message.size())), &std::free);
-  std::ranges::copy(message, bytes.get());
+  const std::shared_ptr<char> bytes = CopyForProgram(message);
   to->Send([=, name = *group.name, size = message.size()] {
     on_delivery();
     CallBack(StateOf(*to).model.cpg_deliver_fn, to->handle, &name, sender.nodeid, sender.pid,
