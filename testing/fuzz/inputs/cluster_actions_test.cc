@@ -105,6 +105,24 @@ PeerMessage EditedCopyOf(const std::string& sent, MessageEdit edit) {
   return ComposeMessage(action, {&sent, 1}, {1, 0x4242, "a"}, {2, 0x5151, "bee"}).value();
 }
 
+TEST(ClusterActions, TheMutatorWritesSmallNumbersIntoHeaders) {
+  const FuzzTarget target = ProgramThatUses({.cpg = true});
+  const InputDecoder decoder(target);
+  const auto keep = [](uint8_t* /*data*/, size_t size, size_t /*most*/) { return size; };
+  std::set<char> types;
+  for (unsigned seed = 0; seed < 2000; ++seed) {
+    std::array<uint8_t, 138> bytes;
+    const size_t size = Mutate(decoder, bytes, 0, seed, keep, {.is_replay = false});
+    Plan plan;
+    for (const ClusterAction& action : decoder.Decode({bytes.data(), size}, plan).cluster_actions) {
+      if (action.edits.empty()) continue;
+      const std::string message = EditedCopyOf(std::string(32, 'x'), action.edits[0]).bytes;
+      if (message.size() == 32 && message[6] > 0 && message[6] < 24) types.insert(message[6]);
+    }
+  }
+  EXPECT_GE(types.size(), 16U);
+}
+
 TEST(PeerMessage, GetsTheIdentityOfItsSender) {
   const PeerMessage message = EditedCopyOf("\1\0\0\0\0\0\0\1BB\0\0a\0\0\0"s, {.ids = 2});
   EXPECT_EQ(message.bytes, "\1\0\0\0\0\0\0\2QQ\0\0bee\0"s);

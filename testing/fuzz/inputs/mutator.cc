@@ -131,8 +131,18 @@ class Mutation {
       Piece& piece = drawn.front();
       if (piece.key != nullptr) ChooseKey(piece);
       if (piece.value != 0) piece.SetValue(GenerateValue(piece.key));
+      if (piece.value != 0 && piece.fields > 0 && random_.Below(2) == 0) EditHeaderOfMessage(piece);
       pieces_.insert(RandomInsertPosition(), std::move(piece));
     }
+  }
+
+  // The type of a message is usually a small number in its first bytes, which a random edit hardly
+  // ever writes. For the bits of the position, see EditBytes in cluster_actions.cc.
+  void EditHeaderOfMessage(Piece& piece) {
+    constexpr char kOverwriteAtEvenOffset = 0x60;
+    piece.bytes[piece.value - 3] = static_cast<char>(random_.Below(8));
+    piece.bytes[piece.value - 2] = kOverwriteAtEvenOffset;
+    piece.SetValue({static_cast<char>(random_.Below(24))});
   }
 
   void ChooseKey(Piece& piece) {
