@@ -50,14 +50,14 @@ KeyNode& KeyTree::Edit(NodeId id) {
   return node;
 }
 
-std::string_view KeyTree::Tail(NodeId id) const {
+inline std::string_view KeyTree::Tail(NodeId id) const {
   const auto index = static_cast<size_t>(id);
   const std::string& text =
       index < image_size_ ? image_->tails[index] : tails_[index - image_size_];
   return std::string_view(text).substr(0, nodes_[index].tail_length);
 }
 
-NodeId KeyTree::FindChild(NodeId parent, char label) const {
+inline NodeId KeyTree::FindChild(NodeId parent, char label) const {
   NodeId child = At(parent).first_child;
   while (child != kNoNode && Before(At(child).label, label)) child = At(child).next_sibling;
   return child != kNoNode && At(child).label == label ? child : kNoNode;

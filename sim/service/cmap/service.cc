@@ -245,16 +245,22 @@ void Service::SetLinksConnected(uint32_t node, bool is_connected) {
   impl_->links.SetConnected(node, is_connected);
 }
 
-void Service::CountMessage(std::string_view key) {
-  Store& store = impl_->icmap.store;
-  const NodeId node = store.Find(key);
+void Service::CountMessage(std::string_view key, int count) {
+  OrdinaryMap& map = impl_->icmap;
+  const NodeId node = map.store.Find(key);
   if (node == kNoNode) return;
-  const ValueView held = store.ValueOf(node);
-  std::string counted(held.bytes);
-  AdjustInteger(1, counted);
-  Change change = store.Set(node, key, held.type, counted);
-  change.old_value = {};
-  impl_->icmap.Announce(change);
+  // Only a tracker can see the values in between.
+  int step = count;
+  map.trackers.ForEachInterested(map.store.tree(), node, kTrackModify,
+                                 [&step](const Tracker&) { step = 1; });
+  for (; count > 0; count -= step) {
+    const ValueView held = map.store.ValueOf(node);
+    std::string counted(held.bytes);
+    AdjustInteger(step, counted);
+    Change change = map.store.Set(node, key, held.type, counted);
+    change.old_value = {};
+    map.Announce(change);
+  }
 }
 
 const ReleaseRow& Service::release() const { return *impl_->release; }
@@ -267,6 +273,15 @@ void Service::ForEachKey(int32_t map, const KeyFn& fn) const {
        node = store.tree().Next(node, kRootNode)) {
     const std::string_view key = store.KeyOf(node);
     fn(key, map == kStatsMap ? impl_->stats.ValueOf(key) : store.ValueOf(node));
+  }
+}
+
+void Service::ForEachKeyBelow(std::string_view prefix, const KeyFn& fn) const {
+  const Store& store = impl_->icmap.store;
+  const KeyTree& tree = store.tree();
+  const NodeId top = tree.FindPrefix(prefix);
+  for (NodeId node = top; node != kNoNode; node = tree.Next(node, top)) {
+    if (tree.At(node).alive()) fn(store.KeyOf(node), store.ValueOf(node));
   }
 }
 

@@ -87,13 +87,15 @@ class Service {
   void FollowNodelist(const Configuration::Keys& keys);
   void SetLinksConnected(uint32_t node, bool is_connected);
 
-  // Counts a message that the daemon sent or received. Like the daemon, it does not tell trackers
-  // the old value. A missing key is not created.
-  void CountMessage(std::string_view key);
+  // Counts messages that the daemon sent or received. Trackers are notified of each one and, as by
+  // the daemon, without the old value. A missing key is not created.
+  void CountMessage(std::string_view key, int count = 1);
 
   using KeyFn = std::function<void(std::string_view key, const ValueView& value)>;
   // Calls `fn` for each key of a map in the order of iteration. `fn` must not call the service.
   void ForEachKey(int32_t map, const KeyFn& fn) const;
+  // The same for the keys of the ordinary map that begin with `prefix`, which must not be empty.
+  void ForEachKeyBelow(std::string_view prefix, const KeyFn& fn) const;
   // The value of a key in the ordinary map, valid until the next change.
   [[nodiscard]] std::optional<ValueView> Peek(std::string_view key) const;
 

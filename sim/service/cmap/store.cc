@@ -1,6 +1,7 @@
 #include "sim/service/cmap/store.h"
 
 #include <algorithm>
+#include <cstring>
 #include <functional>
 #include <utility>
 
@@ -37,6 +38,12 @@ void KeyTable::Content::Insert(const std::vector<FirstKey>& keys) {
 }
 
 bool KeyBefore(std::string_view a, std::string_view b) {
+  // Keys have long prefixes in common, and a comparison of this size is one instruction.
+  constexpr size_t kWord = sizeof(uint64_t);
+  while (std::min(a.size(), b.size()) >= kWord && std::memcmp(a.data(), b.data(), kWord) == 0) {
+    a.remove_prefix(kWord);
+    b.remove_prefix(kWord);
+  }
   return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) {
     return static_cast<signed char>(x) < static_cast<signed char>(y);
   });

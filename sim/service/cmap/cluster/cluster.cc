@@ -41,9 +41,8 @@ class Reloading {
   explicit Reloading(Service& service) : service_(service), file_(service.configuration()) {}
 
   void Run() {
-    for (const char* const way : {"tx", "rx"}) {
-      service_.CountMessage(std::string("runtime.services.cfg.3.") + way);
-    }
+    service_.CountMessage("runtime.services.cfg.3.tx");
+    service_.CountMessage("runtime.services.cfg.3.rx");
     const ReleaseRow& release = service_.release();
     if (release.reload_deletes_error)
       service_.DeleteByService(kIcmap, "config.reload_error_message");
@@ -90,8 +89,8 @@ class Reloading {
  private:
   void DeleteIn(std::string_view section) {
     std::vector<std::string> gone;
-    service_.ForEachKey(kIcmap, [&](std::string_view key, const ValueView&) {
-      if (key.starts_with(section) && !file_.Find(key)) gone.emplace_back(key);
+    service_.ForEachKeyBelow(section, [&](std::string_view key, const ValueView&) {
+      if (!file_.Find(key)) gone.emplace_back(key);
     });
     for (const std::string& key : gone) service_.DeleteByService(kIcmap, key);
   }
@@ -144,7 +143,7 @@ class Reloading {
 
   // Adds the ping times that follow from the token timeout in `keys`.
   void AddPingTimes(Configuration::Keys& keys) const {
-    const auto token = keys.find(std::string(kTokenTimeout));
+    const auto token = keys.find(kTokenTimeout);
     if (token == keys.end()) return;
     for (const auto& [key, value] : PingTimes(ValueView{token->second.type, token->second.bytes})) {
       keys.insert_or_assign(key, value);
@@ -174,7 +173,7 @@ class Reloading {
   }
 
   void DropIfChanged(std::string_view key, Configuration::Keys& keys) const {
-    const auto at = keys.find(std::string(key));
+    const auto at = keys.find(key);
     if (at == keys.end()) return;
     const auto held = service_.Peek(key);
     if (!held || OfMap(*held) != at->second) keys.erase(at);
@@ -191,7 +190,6 @@ class Reloading {
 };
 
 const std::string kMembers = "runtime.members.";
-const std::string kServices = "runtime.services.";
 
 struct Joined {
   int count = 0;
@@ -200,9 +198,8 @@ struct Joined {
 
 Joined MembersOf(const Service& service) {
   Joined members;
-  service.ForEachKey(kIcmap, [&](std::string_view key, const ValueView& value) {
-    if (!key.starts_with(kMembers) || !key.ends_with(".status")) return;
-    if (OfMap(value).bytes != "joined") return;
+  service.ForEachKeyBelow(kMembers, [&](std::string_view key, const ValueView& value) {
+    if (!key.ends_with(".status") || OfMap(value).bytes != "joined") return;
     ++members.count;
     const std::string node(key.substr(kMembers.size()));
     members.highest =
@@ -211,29 +208,26 @@ Joined MembersOf(const Service& service) {
   return members;
 }
 
-void CountMessages(Service& service, const std::string& of, int count) {
-  for (int i = 0; i < count; ++i) service.CountMessage(kServices + of);
-}
-
 // After each change of membership, every member sends the state of each service to all others.
 // votequorum sends two messages; its first one updates highest_node_id.
 void Synchronise(Service& service, const std::string& new_version) {
   const Joined members = MembersOf(service);
-  CountMessages(service, "cmap.0.tx", 1);
-  CountMessages(service, "cmap.0.rx", members.count);
+  service.CountMessage("runtime.services.cmap.0.tx");
+  service.CountMessage("runtime.services.cmap.0.rx", members.count);
   if (!new_version.empty()) SetNumber(service, new_version, ValueType::kUInt64, 0);
-  CountMessages(service, "cpg.5.tx", 1);
-  CountMessages(service, "cpg.5.rx", members.count);
-  CountMessages(service, "votequorum.0.tx", 2);
-  CountMessages(service, "votequorum.0.rx", 1);
-  const std::string highest = "runtime.votequorum.highest_node_id";
-  if (service.Peek(highest)) SetNumber(service, highest, ValueType::kUInt32, members.highest);
-  CountMessages(service, "votequorum.0.rx", 2 * members.count - 1);
+  service.CountMessage("runtime.services.cpg.5.tx");
+  service.CountMessage("runtime.services.cpg.5.rx", members.count);
+  service.CountMessage("runtime.services.votequorum.0.tx", 2);
+  service.CountMessage("runtime.services.votequorum.0.rx");
+  constexpr std::string_view kHighest = "runtime.votequorum.highest_node_id";
+  if (service.Peek(kHighest)) SetNumber(service, kHighest, ValueType::kUInt32, members.highest);
+  service.CountMessage("runtime.services.votequorum.0.rx", 2 * members.count - 1);
 }
 
 void ChangeStatistics(Service& service, uint32_t node, bool joined) {
-  for (const char* const state : {"gather", "commit", "recovery", "operational"}) {
-    const std::string entered = "stats.srp." + std::string(state) + "_entered";
+  for (const char* const entered :
+       {"stats.srp.gather_entered", "stats.srp.commit_entered", "stats.srp.recovery_entered",
+        "stats.srp.operational_entered"}) {
     static_cast<void>(service.AdjustByService(kStatsMap, entered, 1));
   }
   service.SetLinksConnected(node, joined);

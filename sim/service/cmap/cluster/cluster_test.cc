@@ -4,11 +4,13 @@
 
 #include <fstream>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/service/cmap/peer_step.h"
+#include "sim/service/cmap/rules.h"
 #include "sim/service/cmap/store.h"
 
 namespace cmapsim::cmap {
@@ -144,6 +146,36 @@ TEST_F(ClusterTest, MembershipChangesMatchTheRecordingOfADaemon) {
     ChangeMember(service_, 2, change.starts_with("join"), "10.0.0.2");
     EXPECT_EQ(DrainNotifications(), events) << change;
   }
+}
+
+TEST_F(ClusterTest, MessagesAreCountedAlikeWithoutATracker) {
+  Service untracked(FreshCorosyncKeys());
+  const auto counters_after_joins = [](Service& service) {
+    for (const uint32_t node : {2, 3, 4}) ChangeMember(service, node, true, "");
+    std::vector<std::string> counters;
+    service.ForEachKeyBelow("runtime.services.", [&](std::string_view key, const ValueView& value) {
+      counters.push_back(std::string(key) + " " + DescribeValue(value));
+    });
+    return counters;
+  };
+  const uint32_t before = NumberOf(untracked.Peek("runtime.services.cpg.5.rx")->bytes);
+  EXPECT_EQ(counters_after_joins(untracked), counters_after_joins(service_));
+  EXPECT_EQ(NumberOf(untracked.Peek("runtime.services.cpg.5.rx")->bytes), before + 2 + 3 + 4);
+}
+
+TEST_F(ClusterTest, TheKeysBelowAPrefixIncludeThePrefixItself) {
+  for (const char* const key : {"app", "app.", "app.a", "app.bc", "apq.a"})
+    SetFirst(key, Number(1));
+  const auto below = [this](std::string_view prefix) {
+    std::string keys;
+    service_.ForEachKeyBelow(
+        prefix, [&](std::string_view key, const ValueView&) { keys.append(key).append(" "); });
+    return keys;
+  };
+  EXPECT_EQ(below("app."), "app. app.a app.bc ");
+  EXPECT_EQ(below("app.b"), "app.bc ");
+  EXPECT_EQ(below("ap"), "app app. app.a app.bc apq.a ");
+  EXPECT_EQ(below("app.c"), "");
 }
 
 TEST_F(ClusterTest, TheStatisticsShowThatMembersChange) {

@@ -83,7 +83,7 @@ void Configuration::Edit(const std::vector<FirstKey>& keys,
 }
 
 std::optional<ValueView> Configuration::Find(std::string_view key) {
-  const auto at = keys().find(std::string(key));
+  const auto at = keys().find(key);
   if (at == keys_->end()) return std::nullopt;
   return ValueView{at->second.type, at->second.bytes};
 }

@@ -26,7 +26,8 @@ namespace cmapsim::cmap {
 class Configuration {
  public:
   struct InOrder {
-    bool operator()(const std::string& a, const std::string& b) const { return KeyBefore(a, b); }
+    using is_transparent = void;
+    bool operator()(std::string_view a, std::string_view b) const { return KeyBefore(a, b); }
   };
   using Keys = std::map<std::string, Value, InOrder>;
 
