@@ -67,6 +67,7 @@ void FileTree::Reset() {
   really_opened.clear();
   really_mapped.clear();
   seen_given_.clear();
+  real_directories_.clear();
   working_directory_ = EntryWithError(-ENOENT);
   real_directory_.clear();
   next_number_ = 0;
@@ -122,18 +123,32 @@ std::string FileTree::RealPathOf(const std::string& path) const {
   return size > 0 && is_within ? "." + path.substr(size) : path.empty() ? "/" : path;
 }
 
+// Every path passes through the same few directories, and the program cannot change the real ones.
+// So Linux is asked about a directory only once between two resets.
+bool FileTree::StatReal(PathEntry& entry, std::string real_path) {
+  entry.real_path = std::move(real_path);
+  if (const auto known = real_directories_.find(entry.real_path);
+      known != real_directories_.end()) {
+    entry.real_status = known->second;
+    return true;
+  }
+  // /proc/self is treated as a directory, because the link's target would reveal the real pid.
+  const int flags = entry.path == "/proc/self" ? 0 : AT_SYMLINK_NOFOLLOW;
+  if (Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, flags) != 0)
+    return false;
+  // Threads come and go in /proc/self/task.
+  if (S_ISDIR(entry.real_status.st_mode) && !entry.IsBelow("/proc/self"))
+    real_directories_.emplace(entry.real_path, entry.real_status);
+  return true;
+}
+
 // A file in a directory that the user cannot search counts as missing.
 bool FileTree::FindReal(PathEntry& entry, bool may_be_given) {
-  const auto exists = [&entry](std::string path) {
-    entry.real_path = std::move(path);
-    // /proc/self is treated as a directory, because the link's target would reveal the real pid.
-    const int flags = entry.path == "/proc/self" ? 0 : AT_SYMLINK_NOFOLLOW;
-    return Real().fstatat(AT_FDCWD, entry.real_path.c_str(), &entry.real_status, flags) == 0;
-  };
-  entry.is_given = may_be_given && exists(host_.surroundings().given_files + entry.path);
+  entry.is_given = may_be_given && StatReal(entry, host_.surroundings().given_files + entry.path);
   if (entry.is_given && entry.Is(S_IFREG) && entry.IsBelow("/dev") && !entry.IsBelow("/dev/shm"))
     MakeGivenDevice(entry);
-  if (entry.is_given || (!IsHiddenPath(entry.path) && exists(RealPathOf(entry.path)))) return true;
+  if (entry.is_given || (!IsHiddenPath(entry.path) && StatReal(entry, RealPathOf(entry.path))))
+    return true;
   // A cluster's node has /dev/watchdog and /proc/sysrq-trigger, so they exist here even if the real
   // machine lacks them.
   const bool is_watchdog = entry.path == "/dev/watchdog";

@@ -96,6 +96,7 @@ class FileTree {
   [[nodiscard]] PathEntry FollowDescriptor(PathEntry link);
   [[nodiscard]] PathEntry Walk(PathEntry from, std::string rest, Links links);
   [[nodiscard]] PathEntry Child(const PathEntry& directory, std::string_view name);
+  [[nodiscard]] bool StatReal(PathEntry& entry, std::string real_path);
   [[nodiscard]] bool FindReal(PathEntry& entry, bool may_be_given);
   [[nodiscard]] std::string RealPathOf(const std::string& path) const;
   [[nodiscard]] int CheckInode(const Inode* inode, int access) const;
@@ -108,6 +109,7 @@ class FileTree {
   std::map<std::string, std::shared_ptr<Inode>, std::less<>> changed_;  // null: it is removed
   std::map<FileId, std::shared_ptr<Inode>> copies_;                     // of the machine's files
   std::set<std::string> seen_given_;
+  std::map<std::string, struct stat> real_directories_;  // by the path that Linux was given
   std::string real_directory_;  // the working directory of the fuzzer's process
   PathEntry working_directory_;
 };
