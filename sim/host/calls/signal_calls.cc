@@ -81,6 +81,8 @@ int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (signal != 0 && ForgoesIdleMachine()) host.NeedWorld("kill");
   if (process == host.service().pid() && host.service().alive()) return signal == 0 ? 0 : -EPERM;
   if (host.has_idle_machine()) return host.processes().Signal(process, signal);
+  // libqb probes the pid of a dead service at each disconnection. It may equal a real pid.
+  if (process == host.service().pid()) return -ESRCH;
   if (process == getppid() && process != kClientPid)
     return signal == 0 ? 0 : host.NeedWorld("kill of its parent");
   const bool is_own =

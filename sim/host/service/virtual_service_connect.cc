@@ -148,7 +148,7 @@ void VirtualService::AssignFileNames(VirtualConnection& c, int index) const {
     c.paths[kRingCount + ring] = names[ring] + "-data";
   }
   c.paths[static_cast<size_t>(FileKind::kControl)] = c.base + "-control-cmap";
-  c.response.assign(wire::kSetupResponseSize, '\0');
+  c.response.resize(wire::kSetupResponseSize);
   const std::string socket = c.base + "-cmap";
   const auto connection = static_cast<uint64_t>(index) + 1;
   wire::WriteSetupResponse(
