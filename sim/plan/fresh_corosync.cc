@@ -5,6 +5,8 @@
 #include <optional>
 #include <utility>
 
+#include "sim/plan/corosync/read_only_keys.h"
+
 namespace cmapsim {
 inline namespace plan {
 namespace {
@@ -62,6 +64,21 @@ std::vector<std::string> FreshReadOnlyKeys(CorosyncRelease release) {
   std::erase(keys, RowOf(kUsualRelease).fixed_key);
   keys.emplace_back(RowOf(release).fixed_key);
   return keys;
+}
+
+bool IsReadOnlyInCorosync(const FirstKey& key, CorosyncRelease release) {
+  const auto protects = [&key](const RecordedRow& row) {
+    if (row.kind == RowKind::kReadOnlyPrefix) return key.key.starts_with(row.key);
+    return row.kind == RowKind::kReadOnlyKey && key.key == row.key &&
+           key.key != RowOf(kUsualRelease).fixed_key;
+  };
+  return key.map == kIcmap &&
+         (key.key == RowOf(release).fixed_key || std::ranges::any_of(kRecording, protects));
+}
+
+void ProtectKeysOfCorosync(Plan& plan) {
+  if (!plan.keys) return;
+  for (FirstKey& key : *plan.keys) key.read_only = IsReadOnlyInCorosync(key, plan.corosync);
 }
 
 }  // namespace plan

@@ -11,6 +11,7 @@
 
 #include "sim/injection/counted/world_client.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/setup.h"
 #include "testing/unit/coverage.h"
@@ -331,6 +332,8 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
   }
   auto plan = ParsePlan(text, name);
   if (!plan) FailForMisuse(function_name, plan.error());
+  for (const std::string& note : NotesOnKeyListing(text, name))
+    std::fprintf(stderr, "cmapsim: note: %s\n", note.c_str());
   for (const Step& step : plan->steps) {
     if (!IsOtherStep(step) || step.op == Op::kInput) {
       FailForMisuse(function_name,

@@ -8,6 +8,7 @@
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/simulated/simulated_target.h"
 #include "conformance/written/written_plans.h"
+#include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/build.h"
 #include "sim/world/corosync/build_tree.h"
@@ -66,17 +67,19 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
                     "Service to run against (default: sim; with --corosync[=BUILD] corosync)");
 }
 
-ErrorOr<Plan> ReadPlan(const std::string& path) {
+ErrorOr<Plan> ReadPlan(const std::string& path, std::vector<std::string>* notes) {
   const auto text = ReadPlanFile(path);
   if (!text) return Error("plan " + path + ": " + text.error());
   auto plan = ParsePlan(*text, path, InstalledCorosyncVersion);
+  for (const std::string& note : NotesOnKeyListing(*text, path))
+    notes != nullptr ? notes->push_back(note) : Inform("cmapsim: note: " + note);
   if (plan) return CheckLibcmapFaults(*plan, path).map([&] { return std::move(*plan); });
   if (!IsClusterPlan(*text)) return plan;
   return Error(path + ": is a cluster's plan; expected `cmapsim cluster`, or --cluster");
 }
 
-ErrorOr<Plan> ReadProgramPlan(const std::string& path) {
-  auto plan = ReadPlan(path);
+ErrorOr<Plan> ReadProgramPlan(const std::string& path, std::vector<std::string>* notes) {
+  auto plan = ReadPlan(path, notes);
   if (!plan) return plan;
   if (auto fits = CheckPlanSuitsProgram(*plan, path); !fits) return Error(fits.error());
   return plan;

@@ -11,6 +11,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
@@ -34,11 +35,14 @@ struct PlanOptions {
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options);
 
-// Reads a plan file; "-" is standard input. The error names the file and the place in it.
-[[nodiscard]] ErrorOr<Plan> ReadPlan(const std::string& path);
+// Reads a plan file; "-" is standard input. The error names the file and the place in it. Notes on
+// the file are printed, unless `notes` takes them.
+[[nodiscard]] ErrorOr<Plan> ReadPlan(const std::string& path,
+                                     std::vector<std::string>* notes = nullptr);
 
 // Reads a plan for a program. It may only have steps of others, because the program is the client.
-[[nodiscard]] ErrorOr<Plan> ReadProgramPlan(const std::string& path);
+[[nodiscard]] ErrorOr<Plan> ReadProgramPlan(const std::string& path,
+                                            std::vector<std::string>* notes = nullptr);
 
 // If a search has made the plan, gives its program the overlay that the search had, and says so.
 void UseOverlayIfGenerated(const Plan& plan, WorldSpec& spec);

@@ -2,6 +2,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/plan/yaml/plan_yaml_fault.h"
@@ -94,9 +95,11 @@ void AppendStep(const Step& step, std::string& out) {
   out += '}';
 }
 
-void AppendFirstKey(const FirstKey& first, std::string& out) {
+// `usually_read_only`: the default of that field.
+void AppendFirstKey(const FirstKey& first, bool usually_read_only, std::string& out) {
   out += "{key: " + form::Key::Text(first.key) + ", value: " + FormatValue(first.value);
-  if (first.read_only) out += ", read_only: true";
+  if (first.read_only != usually_read_only)
+    out += first.read_only ? ", read_only: true" : ", read_only: false";
   if (first.map != MapOfKey(first.key)) out += ", map: " + form::kKnownMap.Text(first.map);
   out += '}';
 }
@@ -156,9 +159,12 @@ std::string FormatPlan(const Plan& plan) {
   if (plan.clock_jumps) clock += clock.empty() ? "jumps: true" : ", jumps: true";
   if (!clock.empty()) out += "clock: {" + clock + "}\n";
   if (plan.watch_process) out += "watch_process: true\n";
-  if (plan.keys) AppendList("keys", WithoutRepeatedKeys(*plan.keys), AppendFirstKey, out);
+  const auto append_key = [&plan](const FirstKey& first, std::string& to) {
+    AppendFirstKey(first, plan.keys && IsReadOnlyInCorosync(first, plan.corosync), to);
+  };
+  if (plan.keys) AppendList("keys", WithoutRepeatedKeys(*plan.keys), append_key, out);
   if (!plan.added_keys.empty())
-    AppendList("added_keys", WithoutRepeatedKeys(plan.added_keys), AppendFirstKey, out);
+    AppendList("added_keys", WithoutRepeatedKeys(plan.added_keys), append_key, out);
   if (!plan.removed_keys.empty()) AppendList("removed_keys", plan.removed_keys, AppendKey, out);
   if (!plan.faults.empty()) AppendList("faults", plan.faults, AppendFault, out);
   AppendList("steps", plan.steps, AppendStep, out);

@@ -8,7 +8,9 @@
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
+#include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/plan_fields.h"
+#include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/plan/yaml/plan_yaml_fault.h"
@@ -28,8 +30,8 @@ class PlanReader {
 
  private:
   Value ReadValue(const YamlNode& node);
-  FirstKey ReadFirstKey(const YamlNode& node);
-  std::vector<FirstKey> ReadFirstKeys(const YamlNode& node);
+  FirstKey ReadFirstKey(const YamlNode& node, CorosyncRelease release, bool is_added);
+  std::vector<FirstKey> ReadFirstKeys(const YamlNode& node, CorosyncRelease release, bool is_added);
   Task ReadTask(const YamlNode& node);
   void CheckTasks(const Plan& plan) const;
   std::vector<Step> ReadSteps(const YamlNode& node);
@@ -90,7 +92,7 @@ void CheckValue(const YamlNode& node, const Step& step) {
   }
 }
 
-FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
+FirstKey PlanReader::ReadFirstKey(const YamlNode& node, CorosyncRelease release, bool is_added) {
   static constexpr std::string_view kNames[] = {"key", "value", "read_only", "map"};
   const FieldMap fields(node, kNames, "an initial key");
   FirstKey first;
@@ -99,9 +101,16 @@ FirstKey PlanReader::ReadFirstKey(const YamlNode& node) {
   first.key = ReadFirstKeyName(fields.Needed("key"), 1);
   first.value = ReadValue(fields.Needed("value"));
   CheckFirstValue(fields.Needed("value"), first.value);
-  if (const YamlNode* read_only = fields["read_only"]) first.read_only = ReadBool(*read_only);
   const YamlNode* const map = fields["map"];
   first.map = map != nullptr ? form::kKnownMap.Read(*map) : MapOfKey(first.key);
+  // Added keys need no default, because a fresh corosync protects its own keys.
+  const bool is_protected = IsReadOnlyInCorosync(first, release);
+  const YamlNode* const read_only = fields["read_only"];
+  first.read_only = read_only != nullptr ? ReadBool(*read_only) : is_protected && !is_added;
+  if (read_only != nullptr && !first.read_only && is_protected && is_added) {
+    Fail(*read_only, "a fresh corosync keeps " + first.key +
+                         " read-only; expected it under \"keys\", or no `read_only: false`");
+  }
   return first;
 }
 
@@ -117,10 +126,11 @@ void RefuseTwoValues(const YamlNode& list, const std::vector<FirstKey>& keys) {
   }
 }
 
-std::vector<FirstKey> PlanReader::ReadFirstKeys(const YamlNode& node) {
+std::vector<FirstKey> PlanReader::ReadFirstKeys(const YamlNode& node, CorosyncRelease release,
+                                                bool is_added) {
   std::vector<FirstKey> keys;
   for (const YamlNode& child : ReadList(node, "a list of initial keys")) {
-    keys.push_back(ReadFirstKey(child));
+    keys.push_back(ReadFirstKey(child, release, is_added));
   }
   RefuseTwoValues(node, keys);
   return keys;
@@ -393,14 +403,15 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed, bool is_
     plan.horizon_ns = ReadDuration(*node);
     if (plan.horizon_ns == 0) FailExpected(*node, "a horizon of more than 0");
   }
-  if (const YamlNode* node = fields["keys"]) plan.keys = ReadFirstKeys(*node);
+  if (const YamlNode* node = fields["keys"])
+    plan.keys = ReadFirstKeys(*node, plan.corosync, /*is_added=*/false);
   if (const YamlNode* node = fields["added_keys"]) {
     if (plan.keys) {
       Fail(fields.Name("added_keys"),
            "\"added_keys\" are added to those of a fresh corosync, and \"keys\" stand in their "
            "place; expected one of the two");
     }
-    plan.added_keys = ReadFirstKeys(*node);
+    plan.added_keys = ReadFirstKeys(*node, plan.corosync, /*is_added=*/true);
   }
   if (const YamlNode* node = fields["removed_keys"]) {
     if (plan.keys) {
@@ -445,11 +456,14 @@ ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name,
   if (text.size() > kMaxPlanTextSize) {
     return Error(AtPlace(file_name, 1, 1, "the plan is longer than 8 MiB"));
   }
+  const bool is_listing = IsKeyListing(text);
   try {
+    if (is_listing) return ReadKeyListing(text);
     const auto root = ReadYaml(text, file_name, kMaxYamlDepth);
     if (!root) return Error(root.error());
     return PlanReader().Read(*root, installed, BeginsAsFinding(text));
   } catch (const Mistake& mistake) {
+    if (is_listing) return Error(AtPlace(file_name, mistake.line, 1, mistake.message));
     return Error(AtCause(text, file_name, mistake.line, mistake.column, mistake.message));
   } catch (const std::exception& exception) {
     return Error(AtPlace(file_name, 1, 1, exception.what()));

@@ -1,6 +1,9 @@
 #include <algorithm>
+#include <string>
+#include <utility>
 #include <vector>
 
+#include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/fresh_corosync.h"
 #include "sim/service/cmap/service.h"
 #include "sim/service/cmap/store.h"
@@ -14,6 +17,23 @@ bool HasOrdinary(const std::vector<FirstKey>& keys) {
 
 KeyTable AsInCorosync(const std::vector<FirstKey>& keys, CorosyncRelease release) {
   return KeyTable(keys, FreshReadOnlyPrefixes(), FreshReadOnlyKeys(release), release);
+}
+
+// If `keys` has read-only keys of corosync, clients cannot create others that corosync protects,
+// except below a prefix in which the plan has made a key writable.
+KeyTable AsGiven(const std::vector<FirstKey>& keys, CorosyncRelease release) {
+  const auto is_protected = [release](const FirstKey& key) {
+    return key.read_only && IsReadOnlyInCorosync(key, release);
+  };
+  if (std::ranges::none_of(keys, is_protected)) return KeyTable(keys, {}, {}, release);
+  std::vector<std::string> prefixes = FreshReadOnlyPrefixes();
+  std::vector<std::string> names = FreshReadOnlyKeys(release);
+  for (const FirstKey& key : keys) {
+    if (key.read_only) continue;
+    std::erase_if(prefixes, [&key](const auto& prefix) { return key.key.starts_with(prefix); });
+    std::erase(names, key.key);
+  }
+  return KeyTable(keys, std::move(prefixes), std::move(names), release);
 }
 
 }  // namespace
@@ -44,7 +64,7 @@ std::vector<std::string> IdleRemovals(const Plan& plan) {
 
 KeyTable FirstKeysOf(const Plan& plan) {
   if (plan.keys && (plan.keys->empty() || HasOrdinary(*plan.keys))) {
-    return KeyTable(*plan.keys, {}, {}, plan.corosync);
+    return AsGiven(*plan.keys, plan.corosync);
   }
   if (!HasOrdinary(plan.added_keys) && plan.removed_keys.empty())
     return FreshCorosyncKeys(plan.corosync);

@@ -8,6 +8,27 @@
 namespace cmapsim::cmap {
 namespace {
 
+TEST(GivenKeys, StayReadOnlyAsInCorosyncUnlessThePlanSaysOtherwise) {
+  const auto plan = ParsePlan(R"(cmapsim: 1
+keys:
+  - {key: totem.version, value: uint32:2}
+  - {key: nodelist.node.0.nodeid, value: uint32:1}
+  - {key: runtime.config.totem.join, value: uint32:50}
+  - {key: runtime.config.totem.token, value: uint32:5000, read_only: false}
+  - {key: totem.token, value: uint32:5000})",
+                              "plan");
+  ASSERT_TRUE(plan) << plan.error();
+  EXPECT_EQ(ParsePlan(FormatPlan(*plan), "again").value(), *plan);
+  const KeyTable first = FirstKeysOf(*plan);
+  for (const char* const key : {"totem.version", "nodelist.node.0.nodeid", "nodelist.node.1.name",
+                                "runtime.config.totem.join", "totem.cluster_name"})
+    EXPECT_TRUE(first.IsReadOnly(key)) << key;
+  EXPECT_FALSE(first.IsReadOnly("runtime.config.totem.token"));
+  EXPECT_FALSE(first.IsReadOnly("totem.token"));
+  EXPECT_FALSE(ParsePlan(
+      "cmapsim: 1\nadded_keys: [{key: totem.version, value: uint32:2, read_only: false}]", "plan"));
+}
+
 TEST(RemovedKeys, AreMissingInBothMapsAndStayReadOnly) {
   const auto plan = ParsePlan(
       "cmapsim: 1\nremoved_keys: [nodelist.node.0.name, stats.srp.mcast_rx, totem.tokn]\n", "plan");

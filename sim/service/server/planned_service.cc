@@ -17,6 +17,7 @@
 
 #include "sim/core/real_machine.h"
 #include "sim/core/text.h"
+#include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -319,6 +320,7 @@ void PlannedService::DeliverAnswer(const Question& question, std::string_view an
     return;
   }
   const bool has_keys = told.keys && !told.keys->empty();
+  ProtectKeysOfCorosync(told);
   if (question.dump && has_keys) return SendToUser(question.user, FormatPlan(told) + name);
   const std::string value = has_keys ? " " + FormatValue(told.keys->front().value) : "";
   SendToUser(question.user, name + value);

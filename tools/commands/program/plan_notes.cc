@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/core/text.h"
+#include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
@@ -208,7 +209,7 @@ Notes NotesOnWhatRealCorosyncIgnores(const Plan& plan) {
   for (const FirstKey& first : keys) {
     if (first.map != kIcmap) {
       notes.push_back("the statistic " + first.key + " was not set: a real corosync has its own");
-    } else if (first.read_only) {
+    } else if (first.read_only && !IsReadOnlyInCorosync(first, plan.corosync)) {
       notes.push_back(NoteOfNoEffect("`read_only` of " + first.key,
                                      "a real corosync decides itself which keys are read-only"));
     }
