@@ -107,6 +107,8 @@ long Stat(Call& call) {
 }
 
 long StatExtended(Call& call) {
+  // VirtualTime needs the time of change, which Linux 6.13 and later omit unless it is asked for.
+  call.arguments[3] |= STATX_CTIME;
   const long result = PassStat(call);
   if (result != 0) return result;
   auto& status = *call.Pointer<struct statx>(4);

@@ -16,9 +16,12 @@ bool HasVirtualTimes(const struct stat& status) {
   return S_ISREG(status.st_mode) || S_ISDIR(status.st_mode) || S_ISLNK(status.st_mode);
 }
 
+bool IsEarlier(const timespec& one, const timespec& other) {
+  return std::pair(one.tv_sec, one.tv_nsec) < std::pair(other.tv_sec, other.tv_nsec);
+}
+
 bool IsBeforeWorld(const timespec& real) {
-  const timespec start = ToTimespec(TheConfig().real_start);
-  return std::pair(real.tv_sec, real.tv_nsec) < std::pair(start.tv_sec, start.tv_nsec);
+  return IsEarlier(real, ToTimespec(TheConfig().real_start));
 }
 
 // Linux's time of change tells whether the world can have changed the file.
@@ -57,8 +60,12 @@ void NoteRead(const struct stat& status) {
                                     : TimesIn(TheProgram().changed, status);
   if (times == nullptr) return;
   const timespec now = ToTimespec(DateNow());
-  const time_t age = now.tv_sec - times->at[FileTimes::kAccess].tv_sec;
-  if (age < 0 || (times->is_read && age < kDay / kSecond)) return;
+  const timespec& access = times->at[FileTimes::kAccess];
+  const time_t age = now.tv_sec - access.tv_sec;
+  // An access time that the program has set counts as a read if it is later than the last change.
+  const bool is_read = times->is_read || (IsEarlier(times->at[FileTimes::kChange], access) &&
+                                          IsEarlier(times->at[FileTimes::kModification], access));
+  if (age < 0 || (is_read && age < kDay / kSecond)) return;
   SetTime(*times, FileTimes::kAccess, now);
   times->is_read = true;
 }
