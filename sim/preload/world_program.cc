@@ -22,6 +22,7 @@
 #include "sim/preload/program_end.h"
 #include "sim/world/kernel/shared/memory.h"
 #include "sim/world/kernel/shared/record.h"
+#include "sim/world/kernel/shared/script_points.h"
 
 namespace cmapsim {
 inline namespace preload {
@@ -112,10 +113,20 @@ void ReachFunctionSnapshotPoint() {
   errno = error;
 }
 
+void ReachSnapshotPointOfScript() {
+  ReachFunctionSnapshotPoint();
+  const UntimedCalls unnoticed;
+  CallKernel(kOpenGate);
+}
+
+bool IsPointOfScript(std::string_view name) {
+  return name == kBeforeChild || name == kBeforeChildAndService;
+}
+
 void HookFunction() {
   SnapshotState& snapshot = TheSnapshot();
   const std::string_view name = snapshot.function.data();
-  if (name.empty() || name == kAtStart ||
+  if (name.empty() || name == kAtStart || IsPointOfScript(name) ||
       HookEntry(snapshot.function.data(), &ReachFunctionSnapshotPoint))
     return;
   snapshot.obstacle = SnapshotObstacle::kNoFunction;
@@ -132,7 +143,7 @@ void CountCalls() {
     if (TheProgram().takes_notes) FindEdges();
     HookFunction();
     CallKernel(kReachSnapshotPoint, static_cast<long>(SnapshotPoint::kMain));
-    CallKernel(kOpenGate);
+    CallKernel(TheSnapshot().function.data() == kBeforeChildAndService ? kDeferGate : kOpenGate);
   }
   // Never destroyed: exit handlers and destructors are counted, too.
   WorldClient& client =
@@ -166,6 +177,8 @@ void CountCalls() {
     if (TheSnapshot().place == SnapshotPoint::kFunction && TheSnapshot().function[0] == '\0') {
       client.before_connecting = &ReachFunctionSnapshotPoint;
     }
+    if (IsPointOfScript(TheSnapshot().function.data()))
+      client.before_child = &ReachSnapshotPointOfScript;
   }
   CallAfterDestructors([](int status) {
     if (g_world_client == nullptr) return;  // a guest that has left its world

@@ -142,6 +142,14 @@ bool WorldSnapshot::PutSpareFileBack(const std::string& path) const {
 
 bool WorldSnapshot::IsEarlyFor(const Plan& plan) const {
   if (plan.horizon_ns > 0 && plan.horizon_ns <= elapsed_) return false;
+  // The margin covers the time that the program's calls have cost, but that has not passed yet.
+  const auto is_missed = [this](const Step& step) {
+    return step.after_ns.value_or(0) <= elapsed_ + kSecond;
+  };
+  if (world_.snapshot.function.data() == kBeforeChildAndService &&
+      std::ranges::any_of(plan.steps, is_missed)) {
+    return false;
+  }
   return std::ranges::all_of(plan.faults, [this](const Fault& fault) {
     const int64_t first = fault.one_in > 0 ? 1 : std::max<int64_t>({fault.from, fault.nth, 1});
     // The program may have called libcmap before a snapshot within main.

@@ -16,6 +16,7 @@
 
 #include "sim/plan/plan.h"
 #include "sim/world/kernel/shared/memory.h"
+#include "sim/world/kernel/shared/script_points.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -146,7 +146,8 @@ ErrorOr<void> World::Load(const Plan& plan) {
   }
   // The trace numbers the program's calls after the plan's steps. Keep the count if the snapshot
   // was taken past the gate: its steps are the same, and the program may have made calls.
-  if (memory.scenario.plans++ == 0 || memory.scheduler.gate == Gate::kShut) {
+  const Gate gate = memory.scheduler.gate;
+  if (memory.scenario.plans++ == 0 || gate == Gate::kShut || gate == Gate::kDeferred) {
     memory.program.next_call = static_cast<int64_t>(plan.steps.size());
   }
   return PutPlan(plan, memory);

@@ -132,6 +132,14 @@ std::string TextOfObstacle(SnapshotObstacle obstacle, const std::string& functio
   return "its runs do what cannot be undone, such as exec, or closing an older socket";
 }
 
+// Returns where to try the snapshot that has failed at `function`. Empty: nowhere.
+std::string_view NextPointOfScript(std::string_view function, SnapshotObstacle obstacle) {
+  if (function.empty()) return obstacle == SnapshotObstacle::kNeverThere ? kBeforeChild : "";
+  if (function == kBeforeChildAndService && obstacle == SnapshotObstacle::kBegun)
+    return kBeforeChild;
+  return function == kBeforeChildAndService || function == kBeforeChild ? kAtStart : "";
+}
+
 // Leaves the check for leaks to sim/preload/facts/leak_check.h. A script may start a sanitized
 // program, so each program gets the options. Colours would break the parsing of reports.
 void TakeOverLeakCheck(std::vector<std::string>& variables) {
@@ -220,6 +228,18 @@ bool WorldProgram::ShouldVerifyRun(const StartPoint& start) {
   return (start.runs == kEarlySample && !has_early.exchange(true)) || start.runs % kEach == 0;
 }
 
+std::string_view WorldProgram::FunctionFor(const Plan& plan) const {
+  if (snapshot_ != kFirstCmapCall) return snapshot_;
+  const std::string_view point =
+      script_point_.empty() && jobs_->is_script ? kBeforeChildAndService : script_point_;
+  // A real corosync takes time to accept initial keys.
+  const bool sets_keys = prepared_.spec.corosync &&
+                         (plan.keys || !plan.added_keys.empty() || !plan.removed_keys.empty());
+  const auto is_early = [](const Step& step) { return step.after_ns.value_or(0) <= 2 * kSecond; };
+  const bool needs_service = sets_keys || std::ranges::any_of(plan.steps, is_early);
+  return point == kBeforeChildAndService && needs_service ? kBeforeChild : point;
+}
+
 bool WorldProgram::FitsSnapshotAtFunction(const Plan& plan) {
   // A new snapshot costs several runs. So it is taken only for a plan that was asked for this many
   // times more than the plan of the current snapshot.
@@ -228,22 +248,30 @@ bool WorldProgram::FitsSnapshotAtFunction(const Plan& plan) {
   constexpr size_t kMostAsked = 1000;
   // Do not use this snapshot for service faults: the real corosync reads its faults only once.
   const auto of_service = [](const Fault& fault) { return !RowOf(fault.kind).OfHost(); };
-  if (prepared_.spec.corosync && std::ranges::any_of(plan.faults, of_service)) return false;
+  const bool has_plan = FunctionFor(plan) != kBeforeChildAndService;
+  if (has_plan && prepared_.spec.corosync && std::ranges::any_of(plan.faults, of_service))
+    return false;
   Plan without = plan;
   without.faults.clear();
   without.horizon_ns = 0;
-  std::string common;
+  if (!has_plan) {
+    without.steps.clear();
+    without.keys.reset();
+    without.added_keys.clear();
+    without.removed_keys.clear();
+  }
+  std::string common(has_plan ? "" : kBeforeChildAndService);
   EncodePlan(without, common);
   if (asked_.size() > kMostAsked) asked_.clear();
   const int64_t asked = ++asked_[common];
   // A run without faults must count no fault points, but the snapshot does, since it has NoFault().
-  if (plan.faults.empty()) return false;
+  if (has_plan && plan.faults.empty()) return false;
   if (common == common_) return true;
   // A job other than the first takes this snapshot at once. It starts after the baseline run, and
-  // so may never need a snapshot at main.
+  // so may never need a snapshot at main. So does each job of a script, whose start is costly.
   const bool begins =
       common_.empty() &&
-      &start_points_[static_cast<size_t>(SnapshotPoint::kMain)] != jobs_->first_main;
+      (!has_plan || &start_points_[static_cast<size_t>(SnapshotPoint::kMain)] != jobs_->first_main);
   if (!begins && asked < asked_[common_] + kWorthwhile) return false;
   common_ = std::move(common);
   start_points_.back().world.reset();
@@ -262,9 +290,8 @@ ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, StartPoint& start) {
   spec.descriptors = inherited.pairs();
   spec.output = start.output.fd();
   spec.errors = start.errors.fd();
-  const bool is_named = start.place == SnapshotPoint::kFunction && snapshot_ != kFirstCmapCall;
-  spec.snapshot = {start.place, is_named ? snapshot_ : ""};
-  if (start.place == SnapshotPoint::kFunction && at_start_) spec.snapshot.function = kAtStart;
+  spec.snapshot = {start.place,
+                   std::string(start.place == SnapshotPoint::kFunction ? FunctionFor(plan) : "")};
   WorldSpec for_plan = spec;
   if (for_plan.corosync) for_plan.corosync->AddJoiningNodes(plan);
   auto world = World::Start(start.host, for_plan, std::cref(plan));
@@ -282,12 +309,16 @@ ErrorOr<void> WorldProgram::TakeSnapshot(const Plan& plan, StartPoint& start) {
   if (!ended) return Error(ended.error());
   if (ended->paused && start.place == SnapshotPoint::kMain) jobs_->reaches_main = true;
   if (ended->paused) return {};
-  // The program never calls libcmap, so try kAtStart. That is of no use with the real corosync,
-  // which already runs at main, nor if no snapshot could be taken at main.
-  if (start.place == SnapshotPoint::kFunction && snapshot_ == kFirstCmapCall &&
-      ended->obstacle == SnapshotObstacle::kNeverThere && !prepared_.spec.corosync &&
-      jobs_->reaches_main && !std::exchange(at_start_, true)) {
-    return TakeSnapshot(plan, start);
+  if (start.place == SnapshotPoint::kFunction && (jobs_->reaches_main || jobs_->is_script)) {
+    const std::string_view failed = FunctionFor(plan);
+    const std::string_view next = NextPointOfScript(failed, ended->obstacle);
+    // kAtStart is of no use with the real corosync, which already runs at main.
+    if (!next.empty() && (next != kAtStart || !prepared_.spec.corosync)) {
+      script_point_ = next;
+      if (failed != kBeforeChildAndService) return TakeSnapshot(plan, start);
+      common_.clear();  // fewer plans fit the next snapshot, and this one may not
+      return {};
+    }
   }
   start.obstacle = ended->obstacle;
   return {};
@@ -299,7 +330,8 @@ ErrorOr<std::optional<RunResult>> WorldProgram::RunFrom(const Plan& plan, StartP
     return std::nullopt;
   }
   // A run must not kill a service in its snapshot. The snapshot at main lacks the simulated one.
-  const bool has_service = prepared_.spec.corosync || start.place == SnapshotPoint::kFunction;
+  const bool has_service = prepared_.spec.corosync || (start.place == SnapshotPoint::kFunction &&
+                                                       FunctionFor(plan) != kBeforeChildAndService);
   if (has_service && KillsService(plan)) return std::nullopt;
   const std::string risk = RiskKeyOf(plan);
   if (start.risks[risk] > 0 ||
@@ -423,7 +455,11 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   outcome.keys = last_lines_;
   // Always read the files that the first run wrote, even if this run has not written them.
   std::set<std::string> paths(outcome.wrote.begin(), outcome.wrote.end());
-  std::call_once(jobs_->has_usual, [&] { jobs_->usual = paths; });
+  std::call_once(jobs_->has_usual, [&] {
+    jobs_->usual = paths;
+    const std::string_view counts = SummaryIn(outcome.trace, "counts");
+    jobs_->is_script = !ended.counts_system_calls && !NumberIn(counts, "connect");
+  });
   paths.insert(jobs_->usual.begin(), jobs_->usual.end());
   const std::string& directory = start.host->facts().directory;
   outcome.files = LinesOfFiles(directory, paths);
@@ -486,7 +522,8 @@ std::string WorldProgram::WhySlow() const {
   // Make no note if the program never calls libcmap itself, as is normal for a script.
   const SnapshotObstacle obstacle = start_points_.back().obstacle;
   const bool never_calls =
-      at_start_ || (obstacle == SnapshotObstacle::kNeverThere && snapshot_ == kFirstCmapCall);
+      snapshot_ == kFirstCmapCall &&
+      (jobs_->is_script || !script_point_.empty() || obstacle == SnapshotObstacle::kNeverThere);
   if (!is_unused(SnapshotPoint::kFunction) || never_calls) return {};
   return "no run began at " + snapshot_ +
          ", but all at main: " + TextOfObstacle(obstacle, snapshot_);

@@ -8,7 +8,8 @@
 // | at main         | have any plan                                                          |
 // | of the service  | start the program anew                                                 |
 //
-// A script never calls libcmap itself, so its latest snapshot is at main, with the service started.
+// A script never calls libcmap itself, so its latest snapshot is before its first pipe or child. If
+// possible, the service starts only after that, and so the snapshot serves most plans.
 //
 // Some plans lose a snapshot, for example by an exec after a fault. Similar ones then begin
 // earlier, or in a new world. The outcome is the same wherever a run begins: samples are compared.
@@ -27,6 +28,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "conformance/programs/runner/prepared_world.h"
@@ -99,6 +101,7 @@ class WorldProgram : public ProgramRunner {
     StartPoint* first_main = nullptr;
     std::timed_mutex first_main_mutex;
     std::atomic<bool> reaches_main = false;  // a job has taken a snapshot at main
+    std::atomic<bool> is_script = false;     // the first run's first process has not connected
     std::once_flag has_usual;
     std::set<std::string> usual;  // the files that the first run writes
   };
@@ -109,6 +112,8 @@ class WorldProgram : public ProgramRunner {
   [[nodiscard]] ErrorOr<ProgramOutcome> VerifySample(ProgramOutcome sample, const Plan& plan,
                                                      bool with_main);
   [[nodiscard]] bool NeedsNewWorld(const Plan& plan) const;
+  // Returns SnapshotState::function for this plan's snapshot at a function.
+  [[nodiscard]] std::string_view FunctionFor(const Plan& plan) const;
   [[nodiscard]] bool FitsSnapshotAtFunction(const Plan& plan);
   // Runs a new world, up to its end or its snapshot.
   [[nodiscard]] ErrorOr<RunResult> RunNew(const Plan& plan, StartPoint& start);
@@ -124,8 +129,8 @@ class WorldProgram : public ProgramRunner {
                                          const StartPoint& start);
 
   PreparedWorld prepared_;
-  std::string snapshot_;                    // as the user has named it
-  bool at_start_ = false;                   // the program never calls libcmap: kAtStart is used
+  std::string snapshot_;           // as the user has named it
+  std::string_view script_point_;  // used in place of `snapshot_` if the program is a script
   std::array<StartPoint, 4> start_points_;  // by SnapshotPoint
   std::shared_ptr<Jobs> jobs_;
   std::vector<std::pair<int, int>> stand_ins_;  // inherited.h

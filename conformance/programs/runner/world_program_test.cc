@@ -174,6 +174,35 @@ TEST(WorldProgram, RunsFromTheMiddleAreAsInANewWorld) {
   }
 }
 
+// Perl reads the clock, draws a random number and takes virtual time before its first child.
+TEST(WorldProgram, AScriptStartsOnceForAllFaultsOfTheService) {
+  const char* const script = R"perl(
+    select undef, undef, undef, 0.5; print time, " ", rand, "\n";
+    print `corosync-cmapctl -m stats stats.srp.orf_token_rx`, `corosync-cmapctl app. totem.v`;
+    sleep 60; print `corosync-cmapctl app.; echo \$\$`)perl";
+  const std::vector<std::string> for_both = {
+      "", "faults: [{fault: service.reply.error, error: CS_ERR_NO_MEMORY, nth: 2}]\n",
+      "faults: [{fault: host.pipe2.errno, errno: EMFILE, nth: 1}]\n"};
+  std::vector<std::string> for_simulated = {
+      "faults: [{fault: service.process.kill, nth: 3}]\n",
+      "faults: [{fault: service.process.restart, nth: 1, delay: 1s}]\n",
+      "added_keys: [{key: app.a, value: uint8:1}]\n",
+      "steps: [{op: set, by: peer, after: 30s, key: app.a, value: uint8:2}]\n"};
+  for_simulated.insert(for_simulated.end(), for_both.begin(), for_both.end());
+  for (const std::string& build : {std::string(), std::string(kMachinesCorosync)}) {
+    const std::vector<std::string>& plans = build.empty() ? for_simulated : for_both;
+    const auto program = Make("/usr/bin/perl", {"-e", script}, kFirstCmapCall, {}, build);
+    for (const std::string& plan : plans) {
+      SCOPED_TRACE(build + plan);
+      ExpectAsAfresh(*program, PlanOf(plan));
+    }
+    EXPECT_EQ(program->RunsFrom(kFunction), plans.size());
+    // This step comes before the snapshot.
+    ExpectAsAfresh(*program, PlanOf("steps: [{op: set, by: peer, key: app.a, value: uint8:2}]\n"));
+    EXPECT_EQ(program->RunsFrom(kFunction), plans.size());
+  }
+}
+
 TEST(WorldProgram, ARunEndsWithTheKeysThatItHasSet) {
   const auto program = Make("/usr/sbin/corosync-cmapctl", {"-s", "a.b", "u8", "7"}, kFirstCmapCall);
   for (const int nth : {99, 99, 99, 1, 99, 1}) {

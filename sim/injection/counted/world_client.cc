@@ -31,6 +31,12 @@ bool ReturnsNewDescriptor(LibcCall call) {
   return std::ranges::count(kOpening, call) != 0;
 }
 
+bool PreparesChild(LibcCall call) {
+  using enum LibcCall;
+  constexpr LibcCall kPreparing[] = {pipe, pipe2, socketpair, fork, posix_spawn};
+  return std::ranges::count(kPreparing, call) != 0;
+}
+
 // The events that epolls wait for. The key is the epoll's descriptor and the watched descriptor.
 auto& EpollInterests() {
   static auto* const watched = new std::map<std::pair<int, int>, struct epoll_event>;
@@ -253,6 +259,8 @@ void ChargeUncountedCall() {
 InjectedFaults CountInWorld(LibcCall call) {
   if (IsCalledByCoverageRuntime()) return {};
   WorldClient& client = *g_world_client;
+  if (client.before_child != nullptr && PreparesChild(call))
+    std::exchange(client.before_child, nullptr)();
   ProgramState& state = TheProgram();
   const auto index = static_cast<size_t>(call);
   const bool first = IsMainProcessOfProgram();

@@ -55,6 +55,7 @@ struct WorldClient {
   void (*note_place)(LibcCall) = nullptr;  // is called for each call that is counted
   void (*around_call)() = nullptr;         // is called before and after each such call
   void (*before_connecting)() = nullptr;   // is called once
+  void (*before_child)() = nullptr;        // is called once, before a pipe or a process is made
 };
 
 // Null: this process is in no world, or nothing of it is counted.

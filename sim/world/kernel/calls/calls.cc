@@ -9,6 +9,7 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <string_view>
 #include <utility>
 
 #include "sim/world/kernel/adoption.h"
@@ -92,6 +93,21 @@ bool MakesNothingReady(long number, bool on_network) {
   }
 }
 
+// Whether the program cannot make this call before the service has begun.
+bool NeedsOpenGate(long number) {
+  if (TheScheduler().gate != Gate::kDeferred) return number == SYS_socket || !StopsAtMain();
+  // A new thread or process would take the id that the service gets in other runs.
+  return number == SYS_clone || number == SYS_fork || number == SYS_vfork;
+}
+
+// sd_booted(3) looks for that directory, and a shell for the last. No systemd runs in a world.
+void NoteSearchForSystemd(std::string_view path) {
+  static bool is_noted = false;
+  const bool searches = path == "/run/systemd/system/" || path == "/run/systemd/system" ||
+                        path == "/usr/bin/systemctl";
+  if (searches && Me().of_program && !std::exchange(is_noted, true)) TheProgram().Note("systemd\n");
+}
+
 // Replaces each path argument by the path that Linux has for that file. Returns 0 or -errno.
 long TranslateNames(Call& call, uint8_t paths) {
   FileEntry* entry = call.files;
@@ -99,6 +115,7 @@ long TranslateNames(Call& call, uint8_t paths) {
     if ((paths >> i & 1) == 0) continue;
     const long error =
         Resolve(call.DirectoryOf(i), call.Pointer<const char>(i), FollowsLink(call, i), *entry);
+    if (const char* const name = call.Pointer<const char>(i)) NoteSearchForSystemd(name);
     if (error != 0) return error;
     call.arguments[i] = reinterpret_cast<uint64_t>(entry++->name);
   }
@@ -247,6 +264,10 @@ long OwnCall(Call& call) {
     (request == kAwaitGate ? &AwaitGate : request == kPassGate ? &PassGate : &OpenGate)();
     return 0;
   }
+  if (request == kDeferGate) {
+    DeferGate();
+    return 0;
+  }
   if (request == kLetOthersFinish) {
     for (Thread& thread : UsedThreads()) {
       if (thread.state == State::kWaits && thread.deadline <= TheClock().now) MarkForPoll(thread);
@@ -271,10 +292,8 @@ long Execute(Call& call) {
   const bool is_work = call.number != kOwnCall && (call.number != SYS_brk || !Me().of_program) &&
                        !ForcesBuffer(call);
   if (call.number != SYS_brk) ++TheScheduler().calls;
-  if (TheScheduler().gate != Gate::kOpen && Me().of_program &&
-      (call.number == SYS_socket || !StopsAtMain())) {
+  if (TheScheduler().gate != Gate::kOpen && Me().of_program && NeedsOpenGate(call.number))
     OpenGate();
-  }
   constexpr size_t kOtherEntry = size_t{1} << 30;  // marks the calls of the x32 ABI
   if (number >= kOtherEntry || (number < kCalls && kTable[number].function == nullptr)) {
     EndWorld(WorldEnd::kUnknownCall, static_cast<int>(call.number));

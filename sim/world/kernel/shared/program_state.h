@@ -56,6 +56,7 @@ enum OwnRequest : uint64_t {
   kTakeCheckpoint,      // checkpoint/checkpoint.h
   kStopClosedWatchdog,  // of the calling thread's node (devices/watchdog.h)
   kOfferStop,           // the StopReason in the second argument (stops.h)
+  kDeferGate,           // snapshot/gate.h
 };
 // Sends a request to the kernel, by the system call kOwnCall.
 inline void CallKernel(OwnRequest request, long argument = 0) {
@@ -147,6 +148,8 @@ struct ProgramState {
   //   wrote /srv/app.state                       a file that it created or replaced
   //   edges 17.1 18.3                            edges of its code that it took (edges.h)
   //   tracks 7 app.level                         a tracker that only the service has seen
+  //   systemd                                    it has looked for systemd or systemctl
+  //   misused closed 7 SENTENCE                  call 7 had a `closed` or an `unknown` handle
   //   told SENTENCE, refused SERVICE             for the user
   size_t notes_size;
   std::array<char, kNotesCapacity> notes;

@@ -14,9 +14,9 @@
 namespace cmapsim {
 inline namespace kernel {
 
-// Whether the service is ready (kOpen), may not read the plan yet (kShut), or is getting ready
-// (kUnlocked). See snapshot/gate.h.
-enum class Gate : uint8_t { kOpen, kShut, kUnlocked };
+// Whether the service is ready (kOpen), may not read the plan yet (kShut, or kDeferred if the
+// program runs meanwhile), or is getting ready (kUnlocked). See snapshot/gate.h.
+enum class Gate : uint8_t { kOpen, kShut, kDeferred, kUnlocked };
 
 // What the thread that has just given the turn away is about to do. The next one waits for that.
 enum class PendingExit : uint8_t { kNobody, kThreadEnds, kProcessEnds, kProcessStops };

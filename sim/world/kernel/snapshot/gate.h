@@ -5,6 +5,10 @@
 //   OpenGate();       // the program at main; returns after the service's PassGate()
 //
 // The gate also opens if the program connects or waits before main, or if its main is not known.
+//
+// A script needs no service before its first child. So it may call DeferGate() at main, and
+// OpenGate() after a snapshot before that child. The run is the same as without the delay, provided
+// that the plan has no step for that time.
 #pragma once
 
 namespace cmapsim {
@@ -19,6 +23,8 @@ void AwaitGate();
 void PassGate();
 // Lets the service begin, and makes the program wait until the service is ready.
 void OpenGate();
+// Starts the program's time as OpenGate does, but leaves the service waiting.
+void DeferGate();
 // Lets the service begin, without waiting for it. Returns false if it has begun before.
 bool UnlockGate();
 

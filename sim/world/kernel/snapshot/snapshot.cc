@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "sim/world/kernel/scheduler.h"
+#include "sim/world/kernel/shared/script_points.h"
 #include "sim/world/kernel/signals.h"
 #include "sim/world/kernel/snapshot/descriptors.h"
 #include "sim/world/kernel/snapshot/pages.h"
@@ -123,6 +124,10 @@ void SendRequest(Thread& thread, SnapshotRequest request) {
 
 SnapshotObstacle ObstacleOfWorld() {
   if (TheSnapshot().place == SnapshotPoint::kMain && TheScheduler().gate != Gate::kShut) {
+    return SnapshotObstacle::kBegun;
+  }
+  if (TheSnapshot().function.data() == kBeforeChildAndService &&
+      TheScheduler().gate != Gate::kDeferred) {
     return SnapshotObstacle::kBegun;
   }
   if (TheProgram().written_files > 0 || TheFiles().changed_layer) return SnapshotObstacle::kFiles;
