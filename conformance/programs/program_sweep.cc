@@ -1,5 +1,6 @@
 #include "conformance/programs/program_sweep.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <iterator>
 #include <mutex>
@@ -120,7 +121,7 @@ class ProgramSubject : public SweepSubject {
     if (options_.pairs && faults == 0) plan.faults.push_back(NoFault());
     // Run a degraded cluster afresh: its reload would lose the snapshot, and the runner would then
     // avoid the snapshot for all other runs.
-    const std::string degradation(DegradationOf(trial));
+    const std::string degradation(baseline_.real_corosync ? DegradationOf(trial) : "");
     const auto run = degradation.empty() ? runner.Run(plan) : runner.RunAfresh(plan);
     if (!run) return Error(run.error());
     const bool is_again = again_ && !turn.is_pair;
@@ -133,7 +134,7 @@ class ProgramSubject : public SweepSubject {
     TrialResult tried;
     tried.costly =
         !further && (ending == EndingKind::kHang || ending == EndingKind::kLimit || spins);
-    if (!NeverInjected(run->trace, faults).empty()) {
+    if (!MissedFaults(*run, faults).empty()) {
       const Fault& last = plan.faults.back();
       // A signal that was never injected is not reported, because a program may ignore the signal
       // for some time.
@@ -178,6 +179,19 @@ class ProgramSubject : public SweepSubject {
 
  private:
   [[nodiscard]] bool is_first_shard() const { return options_.shard.index == 0; }
+
+  // Returns the faults that a run has not injected. A trial may keep the run from a fault of the
+  // user's plan, so that one counts only if the baseline run misses it too.
+  [[nodiscard]] std::vector<size_t> MissedFaults(const ProgramOutcome& run, size_t faults) const {
+    const std::vector<Fault>& given = baseline_.plan.faults;
+    std::vector<size_t> missed = NeverInjected(run.trace, faults);
+    std::erase_if(missed, [&](size_t i) {
+      return i < given.size() &&
+             (given[i].optional ||
+              std::ranges::count(baseline_.run.injections(), i, &Injection::fault) > 0);
+    });
+    return missed;
+  }
 
   // Returns all trials of the program, and tells which points it leaves out.
   std::vector<Trial> AllTrials(const Occurrences& counts) {
@@ -353,7 +367,8 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
   if (!baseline) return Error(baseline.error());
   for (const EarlierFinding& earlier : options.again) {
     const Trial& trial = earlier.trial;
-    if (const std::string state(DegradationOf(trial)); !state.empty() && !baseline->real_corosync)
+    const std::string state(DegradationOf(trial));
+    if (!state.empty() && state != kWithLargeNodelist && !baseline->real_corosync)
       return Error("--again has a finding in a cluster " + state + "; expected --corosync");
     // With --again, the given plan already has its final signal, so MakeBaseline has tried no
     // changes. Treat a trial that only sets a key as a harmful change.

@@ -13,6 +13,7 @@
 #include <corosync/cmap.h>
 #include <dlfcn.h>
 
+#include <cerrno>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -29,6 +30,7 @@
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/preload/facts/leak_check.h"
+#include "sim/preload/world_program.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
@@ -95,6 +97,60 @@ cs_error_t CountConnections(std::string_view name, Real real) {
   const cs_error_t result = real();
   t_in_library = before;
   if (result == CS_OK) g_world_client->shared.connections_left += opens ? 1 : -1;
+  return result;
+}
+
+enum class HandleState : uint8_t { kOpen, kClosed, kNeverOpened };
+
+// What cmap_initialize has given this process. A child of fork inherits it, as it does the handles.
+auto& HandleStates() {
+  static auto* const states = new std::map<cmap_handle_t, HandleState>;
+  return *states;
+}
+
+// This also works before main, because a constructor may connect.
+void SetHandleState(cmap_handle_t handle, HandleState state) {
+  const int error = errno;
+  if (IsCountedInWorld()) {
+    const HarnessScope harness;
+    HandleStates()[handle] = state;
+  }
+  errno = error;
+}
+
+// Makes a call that returns a handle. libcmap stores one even if it then fails to connect.
+template <typename Real>
+cs_error_t WatchHandle(Op /*function*/, Real real, cmap_handle_t* handle, auto... /*others*/) {
+  const cs_error_t result = real();
+  if (handle != nullptr)
+    SetHandleState(*handle, result == CS_OK ? HandleState::kOpen : HandleState::kNeverOpened);
+  return result;
+}
+
+// Makes a call that takes a handle, and notes the first wrong one before any fault. Cleanup code
+// may pass 0 or finalize twice, and a dispatching thread may outlive its connection.
+template <typename Real>
+cs_error_t WatchHandle(Op function, Real real, cmap_handle_t handle, auto... /*others*/) {
+  static bool is_noted = false;
+  bool is_wrong = false;
+  bool is_closed = false;
+  if (InWorld() && !is_noted && handle != 0 && TheProgram().injections == 0) {
+    const HarnessScope harness;
+    const auto known = HandleStates().find(handle);
+    is_closed = known != HandleStates().end() && known->second == HandleState::kClosed;
+    // Set is_noted now, so that libcmap's calls of its own functions are left out.
+    is_noted = is_wrong = known == HandleStates().end() || (is_closed && SendsRequest(function));
+  }
+  const int64_t call = is_wrong ? TheProgram().next_call - 1 : 0;
+  const cs_error_t result = real();
+  if (function == Op::kFinalize && result == CS_OK) SetHandleState(handle, HandleState::kClosed);
+  if (!is_wrong || result != CS_ERR_BAD_HANDLE) return result;
+  const HarnessScope harness;
+  TheProgram().Note(std::string(is_closed ? "misused closed " : "misused unknown ") +
+                    std::to_string(call) + " " + g_world_client->program.name.data() +
+                    " calls cmap_" + std::string(OpName(function)) + " with a handle that " +
+                    (is_closed ? "it has finalized" : "no cmap_initialize has returned to it") +
+                    ", and gets CS_ERR_BAD_HANDLE\n");
   return result;
 }
 
@@ -226,18 +282,22 @@ using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's nam
       reinterpret_cast<decltype(&::name)>(FindFunction(#name, __builtin_return_address(0))); \
   if (real == nullptr) return CS_ERR_LIBRARY
 
-#define TRACED(name, parameters, inputs, outputs)                          \
-  CMAPSIM_DEFINE(cmap_##name, parameters) {                                \
-    REAL(cmap_##name);                                                     \
-    const cs_error_t result = Traced(                                      \
-        OpNamed(#name), KeyIn parameters, [&] { return real parameters; }, \
-        [&]([[maybe_unused]] TraceWriter& line) { inputs; },               \
-        [&]([[maybe_unused]] TraceWriter& line) {                          \
-          outputs;                                                         \
-          ForgetEndedTrackers{#name} parameters;                           \
-        });                                                                \
-    if (result == CS_OK) OnSuccess parameters;                             \
-    return result;                                                         \
+#define TRACED(name, parameters, inputs, outputs)                                      \
+  CMAPSIM_DEFINE(cmap_##name, parameters) {                                            \
+    REAL(cmap_##name);                                                                 \
+    const cs_error_t result = Traced(                                                  \
+        OpNamed(#name), KeyIn parameters,                                              \
+        [&] {                                                                          \
+          return WatchHandle(OpNamed(#name),                                           \
+                             [&] { return real parameters; } CMAPSIM_MORE parameters); \
+        },                                                                             \
+        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                           \
+        [&]([[maybe_unused]] TraceWriter& line) {                                      \
+          outputs;                                                                     \
+          ForgetEndedTrackers{#name} parameters;                                       \
+        });                                                                            \
+    if (result == CS_OK) OnSuccess parameters;                                         \
+    return result;                                                                     \
   }
 #include "sim/injection/cmap_calls.inc"
 // NOLINTEND(bugprone-macro-parentheses)
@@ -252,7 +312,7 @@ extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int3
                               : real(handle, key, track_type, &OnNotify, tracked, track);
   };
   return Traced(
-      Op::kTrackAdd, key, call,
+      Op::kTrackAdd, key, [&] { return WatchHandle(Op::kTrackAdd, call, handle); },
       [&](TraceWriter& line) {
         HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
         if (notify == nullptr) return;

@@ -13,9 +13,11 @@
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/programs/runner/program_file.h"
 #include "conformance/programs/runner/program_kind.h"
+#include "conformance/programs/runs/outcome.h"
 #include "conformance/report/terminal/wrap.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
+#include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -46,6 +48,7 @@ namespace {
 
 struct RunOptions {
   std::string plan;
+  std::vector<std::string> notes_on_file;  // from reading the plan
   std::optional<uint64_t> seed;
   std::string trace;
   std::vector<std::string> variables;
@@ -110,7 +113,11 @@ std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& re
                                  const RunResult& run) {
   std::vector<std::string> notes = review.notes;
   for (std::string& note : notes) note.insert(0, options.plan + ": ");
+  notes.insert(notes.end(), options.notes_on_file.begin(), options.notes_on_file.end());
   notes.insert(notes.end(), run.told.begin(), run.told.end());
+  ProgramOutcome outcome;
+  ReadNotes(run.notes, /*end_ns=*/-1, outcome);
+  for (const HandleMisuse& misuse : outcome.misuses) AddIfNew(misuse.sentence, notes);
   if (options.dump_keys && !DecodeKeys(run.encoded_keys))
     notes.emplace_back("--dump-keys: the keys are not known: the program was ended from outside");
   if (run.missed_events) {
@@ -135,6 +142,7 @@ std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& re
 ErrorOr<void> PrintKeys(const RunResult& run) {
   Plan plan;
   plan.keys = DecodeKeys(run.encoded_keys);
+  ProtectKeysOfCorosync(plan);
   return plan.keys ? WriteOutput({}, FormatPlan(plan)) : ErrorOr<void>();
 }
 
@@ -272,8 +280,8 @@ std::optional<int> RunProgram(const RunOptions& options, const Plan& plan, const
   return differs.empty() ? status : FailWith("--same-as=" + options.same_as + ": " + differs);
 }
 
-int Run(const CommandLine& line, const RunOptions& options) {
-  auto plan = options.plan.empty() ? Plan() : ReadProgramPlan(options.plan);
+int Run(const CommandLine& line, RunOptions options) {
+  auto plan = options.plan.empty() ? Plan() : ReadProgramPlan(options.plan, &options.notes_on_file);
   if (!plan) return FailWith(plan.error());
   if (options.seed) plan->seed = *options.seed;
   auto bounds = BoundsOf(options.bounds, *plan, options.real_time);
@@ -323,7 +331,6 @@ Command AddRun(CommandLine& line) {
   AddWritableOption(run);
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the map's keys at the end, as a plan that begins with them");
-  run.Ignore({"--world", "--virtual-host"});
   run.AddOption("--world-log", takes::kPath, options->world_log,
                 "Write each system call of a world to PATH");
   run.AddOption("--same-as", takes::kInputFile, options->same_as,

@@ -11,6 +11,7 @@
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/lines.h"
 #include "conformance/programs/runs/processes.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
 #include "conformance/sweep/points.h"
@@ -341,7 +342,7 @@ std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
 ErrorOr<void> WriteDegradedRuns(const std::string& directory, const DegradedRuns& runs) {
   for (const auto& [state, one] : runs) {
     const std::string path = directory + "/" + FileNameOf(state);
-    const std::string text = "In a cluster " + state + ", it ends as " + one.run.ending.text +
+    const std::string text = "In a cluster " + state + ", it ends " + HowItEnds(one.plan, one.run) +
                              ".\n--- standard output, files and log\n" + OutputAndFilesOf(one.run) +
                              "--- standard error\n" + one.run.errors;
     auto written = WriteFindingFile(path + ".txt", WithoutMiddle(text, kMostOutput));

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "conformance/programs/findings/divergence.h"
+#include "conformance/programs/runs/processes.h"
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
@@ -55,6 +56,7 @@ WrongLine PlaceOfDefect(const ProgramCause& cause) {
   if (IsInOwnCode(places.next)) return {&*places.next, "makes its next call"};
   if (IsInOwnCode(places.end)) return {&*places.end, exits ? "exits" : "waits"};
   const ProcessStack* const injected = WhereInjected(cause);
+  if (injected != nullptr && injected->stack.frames.empty()) return {nullptr, ""};
   if (injected != nullptr) return {injected, "continues after the call"};
   return {PointerTo(places.end), "exits"};
 }
@@ -100,11 +102,34 @@ std::string LineOfSource(const CallFrame* frame) {
 }
 
 std::string FormatStackSection(const std::string& title, const ProcessStack& place) {
-  if (place.stack.frames.empty()) return {};
+  if (place.stack.frames.empty())
+    return place.command.empty() ? "" : "\n" + title + ":\n  in " + TextOfPlace(&place) + "\n";
   std::string text = "\n" + title + ", in " + place.stack.program + " (process " +
                      std::to_string(place.process) + "):\n" + LineOfSource(place.stack.OwnFrame());
   for (const std::string& line : LinesOf(place.stack)) text += "    " + line + "\n";
   return text;
+}
+
+// The author of a script cannot change the installed programs that it runs, nor its interpreter. So
+// only the command of such a child stays, and no advice on debug symbols.
+void HideForeignCode(ProcessStack& place) {
+  const CallFrame* const own = place.stack.OwnFrame();
+  if (own != nullptr && IsInRuntime(SiteOf(BaseNameOf(own->module)))) place.stack.advice.clear();
+  const bool is_installed =
+      IsToolOfCorosync(place.stack.program) ||
+      (own != nullptr && BeginsWithOneOf(own->module, {"/usr/bin/", "/usr/sbin/"}));
+  if (place.command.empty() || !is_installed) return;
+  place.stack.frames.clear();
+  place.stack.advice.clear();
+}
+
+// The stack of a crash stays whole.
+void HideForeignCode(RunStacks& places) {
+  for (ProcessStack& fault : places.faults) HideForeignCode(fault);
+  for (auto* const place :
+       {&places.line, &places.end, &places.next, &places.call, &places.output}) {
+    if (*place) HideForeignCode(**place);
+  }
 }
 
 }  // namespace
@@ -113,7 +138,7 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
   const int64_t line = FirstOtherLine(cause.baseline, cause.run);
   if (!cause.finding.library.empty()) {
     cause.places = runner.Locate(cause.plan, {line});
-    return;
+    return HideForeignCode(cause.places);
   }
   cause.places = runner.Locate(cause.plan, {line, EndOfCallAt(cause.run.trace, line)});
   if (const int64_t call = LineOfWrongCall(cause); call > 0)
@@ -125,6 +150,7 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
   const std::string& output = cause.finding.shown;
   if (!output.empty() && IsListed(output, SplitLines(cause.run.output + "\n" + cause.run.errors)))
     cause.places.output = runner.Locate(cause.plan, {.line = line, .output = output}).output;
+  HideForeignCode(cause.places);
   // The judge wrote only a file and an offset into the detail. Replace them by the source place.
   const std::string raw = SiteOf(cause.run.where).program;
   const ProcessStack* const wrong =
@@ -143,7 +169,9 @@ const ProcessStack* WhereInjected(const ProgramCause& cause) {
 const ProcessStack* WhereWrong(const ProgramCause& cause) { return PlaceOfDefect(cause).place; }
 
 std::string TextOfPlace(const ProcessStack* place) {
-  return place == nullptr ? "" : PlaceOf(place->stack);
+  if (place == nullptr) return {};
+  const bool is_hidden = place->stack.frames.empty() && !place->command.empty();
+  return is_hidden ? "the command " + place->command : PlaceOf(place->stack);
 }
 
 std::string SentenceOnInjection(const ProgramCause& cause) {
@@ -176,9 +204,10 @@ std::string SentenceOnCall(const ProgramCause& cause) {
   const ProcessStack* const injected = WhereInjected(cause);
   const std::optional<ProcessStack>& next = cause.places.next;
   const auto is_foreign = [](const ProcessStack* place) {
-    const CallFrame* const own = place == nullptr ? nullptr : place->stack.OwnFrame();
-    return own != nullptr &&
-           (!place->command.empty() || IsInRuntime(SiteOf(BaseNameOf(own->module))));
+    if (place == nullptr) return false;
+    const CallFrame* const own = place->stack.OwnFrame();
+    return !place->command.empty() ||
+           (own != nullptr && IsInRuntime(SiteOf(BaseNameOf(own->module))));
   };
   if (!is_foreign(injected) && !is_foreign(WhereWrong(cause)) && !is_foreign(PointerTo(next)))
     return {};
@@ -201,8 +230,10 @@ std::string SentenceOnCall(const ProgramCause& cause) {
 
 std::string FormatPlaces(const ProgramCause& cause) {
   std::string text;
-  for (const ProcessStack& fault : cause.places.faults)
-    text += FormatStackSection("Where the fault is injected", fault);
+  for (const ProcessStack& fault : cause.places.faults) {
+    const std::string section = FormatStackSection("Where the fault is injected", fault);
+    if (!text.ends_with(section)) text += section;
+  }
   if (cause.places.faults.empty() && cause.places.line)
     text += FormatStackSection("Where the program is when the run leaves the baseline",
                                *cause.places.line);

@@ -161,7 +161,7 @@ MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial, const P
   expected.keys = KeysOfProgram(baseline, trial, run, control_runs);
   std::string text = NotAsExpected(expected, run);
   if (!same && !expected.exits.empty() && !IsListed(run.ending.status, expected.exits)) {
-    text = "it ends as " + run.ending.text + ", expected " + ExitsText(expected.exits) +
+    text = "it ends " + HowItEnds(baseline.plan, run) + ", expected " + ExitsText(expected.exits) +
            (text.empty() ? "" : "; ") + text;
   }
   if (text.empty()) return {};

@@ -9,6 +9,7 @@
 #include "conformance/judge/trace_lines.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/history.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "sim/core/value.h"
@@ -161,8 +162,8 @@ MaybeFinding JudgeUnrestoredKey(const Baseline& baseline, const Trial& trial,
     const bool surprised = std::ranges::any_of(
         trial.steps, [&key = key](const Step& step) { return step.key == key; });
     if (surprised) continue;
-    std::string text = "it ends as ";
-    text.append(run.ending.text).append(" and leaves ").append(name).append(" at ").append(value);
+    std::string text = "it ends " + HowItEnds(baseline.plan, run);
+    text.append(" and leaves ").append(name).append(" at ").append(value);
     text += ", which it sets only while it works: restore it after an error, too";
     return ProgramFinding{FindingKind::kLostChange, std::move(text), "undone " + name};
   }

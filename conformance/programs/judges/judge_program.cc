@@ -164,7 +164,11 @@ class OutcomeJudge {
     }
     const bool lacks = std::ranges::any_of(trial_.faults, Exhausts);
     if (lacks && AbortsWithMessage(run_.ending.signal)) return {};
-    std::string detail = run_.ending.text + TextOfEndingPlace();
+    const std::string how = HowItEnds(baseline_.plan, run_);
+    std::string detail =
+        (how.ends_with(run_.ending.text) ? run_.ending.text
+                                         : "its handler is missing, so it ends " + how) +
+        TextOfEndingPlace();
     if (FreesDanglingString()) {
       detail +=
           ": it frees the pointer that a failed cmap_get_string left, which libcmap has freed "
@@ -309,8 +313,8 @@ class OutcomeJudge {
     if (lives && !StartedBeforeFirstChange()) return {};
     const auto lacking = MissingLines(RequiredLines(), output_);
     if (!lacking.empty()) {
-      std::string detail = "it ends as " + run_.ending.text + " and reports no error, but " +
-                           TextOfOmission(baseline_, lacking);
+      std::string detail =
+          TextOfEnding() + " and reports no error, but " + TextOfOmission(baseline_, lacking);
       const auto added = MissingLines(output_, baseline_.lines);
       if (!added.empty()) detail += "; instead it prints " + QuotedLines(added);
       return WrongAnswer(std::move(detail), {}, added.empty() ? "" : added.front());
@@ -352,7 +356,7 @@ class OutcomeJudge {
       const std::string name = line.substr(0, line.size() - kEmpty.size());
       if (("\n" + baseline_.run.files).find("\n" + name + ": ") == std::string::npos) continue;
       return ProgramFinding{FindingKind::kEmptied,
-                            "it ends as " + run_.ending.text + " and leaves " + name +
+                            TextOfEnding() + " and leaves " + name +
                                 " empty: it opened the file before it had the new content"};
     }
     return {};
@@ -364,9 +368,8 @@ class OutcomeJudge {
     // Skip a fault that never ends, because the program may still have been retrying at its end.
     if (baseline_.signal_ns >= 0 && DisturbanceEnd(baseline_, trial_, run_) == INT64_MAX) return {};
     if (const std::string key = FirstUndeletedKey(); !key.empty()) {
-      return ProgramFinding{
-          FindingKind::kLostChange,
-          "it ends as " + run_.ending.text + " and reports no error, but the map still has " + key};
+      return ProgramFinding{FindingKind::kLostChange,
+                            TextOfEnding() + " and reports no error, but the map still has " + key};
     }
     if (run_.keys == baseline_.run.keys) return {};
     auto lacking = MissingLines(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));
@@ -375,9 +378,9 @@ class OutcomeJudge {
              IsKeyChangedMeanwhile(line);
     });
     if (lacking.empty()) return {};
-    return ProgramFinding{FindingKind::kLostChange,
-                          "it ends as " + run_.ending.text +
-                              " and reports no error, but the map lacks: " + QuotedLines(lacking)};
+    return ProgramFinding{
+        FindingKind::kLostChange,
+        TextOfEnding() + " and reports no error, but the map lacks: " + QuotedLines(lacking)};
   }
 
   // Tells whether another client changes the key of a line of the map while the program is late.
@@ -472,6 +475,10 @@ class OutcomeJudge {
     }
     if (left.empty()) return {};
     return ProgramFinding{FindingKind::kLeftOpen, "leaked at exit: " + left};
+  }
+
+  [[nodiscard]] std::string TextOfEnding() const {
+    return "it ends " + HowItEnds(baseline_.plan, run_);
   }
 
   [[nodiscard]] std::string TextOfEndingPlace() const {

@@ -36,6 +36,7 @@ inline namespace programs {
   X(kVouches,     "misses a standstill", "It keeps sending heartbeats while corosync is frozen.") \
   X(kOrphans,     "children left behind", "It ends, and its children keep running.")                           \
   X(kMultiplies,  "retries multiply",  "While something is down, it tries more and more often.")        \
+  X(kHasty,       "retries without a pause", "It gives up connecting after many attempts between which it does not wait.") \
   X(kNoEnd,       "no end after signal", "It keeps running after the signal that ends it otherwise.")         \
   X(kHang,        "hang",              "It computes, or sleeps, without any call.")                     \
   X(kSpins,       "livelock",          "It makes calls without end, and waits for nothing.")            \
@@ -43,6 +44,7 @@ inline namespace programs {
   X(kForks,       "processes without end", "It starts more and more processes.")                        \
   X(kWaits,       "waits for ever",    "It is blocked for ever.")                                \
   X(kMisuses,     "handle used after finalize", "It calls libcmap with a handle that it has finalized.")         \
+  X(kUnknownHandle, "unknown handle",  "It calls libcmap with a handle that no cmap_initialize has returned to it.") \
   X(kGrows,       "memory grows",      "It leaks memory each time the same event occurs.")              \
   X(kLeftOpen,    "left open",         "It has leaked connections, descriptors, files, iterators or trackers.") \
   X(kLeaks,       "memory leak",       "LeakSanitizer reports a leak that the run without faults does not have.")

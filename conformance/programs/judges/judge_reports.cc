@@ -10,7 +10,6 @@
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "sim/core/lists.h"
-#include "sim/core/match/pattern.h"
 #include "sim/core/match/ubsan.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/line.h"
@@ -26,11 +25,6 @@ bool IsLineOfTraceback(const std::string& line) {
 bool ReportsExceptionInCallback(const std::string& line) {
   return line.starts_with("Exception ignored on calling ctypes callback function") ||
          line.starts_with("From cffi callback");
-}
-
-bool IsPanicOfGo(const std::string& line) {
-  static const auto* const panic = new Pattern(*Pattern::Parse("panic[^:]*: runtime error: "));
-  return panic->IsIn(line);
 }
 
 // Makes "libqb.so.100:qb_thread_lock" of "#0 0x7e90 in qb_thread_lock (/lib/libqb.so.100+0x8214)".
@@ -61,8 +55,7 @@ std::string SanitizerReport(std::string_view errors) {
   constexpr std::string_view kRuntimeError = ": runtime error: ";
   if (errors.find(kSummary) == errors.npos && errors.find(kRuntimeError) == errors.npos) return {};
   for (const std::string& line : SplitLines(errors)) {
-    if (line.find(kRuntimeError) != line.npos && (HasUbsanReport(line) || IsPanicOfGo(line)))
-      return line;
+    if (line.find(kRuntimeError) != line.npos && HasUbsanReport(line)) return line;
     if (line.starts_with(kSummary) && line.find("Sanitizer: ") != line.npos &&
         line.find(" leaked in ") == line.npos) {
       return line.substr(kSummary.size());

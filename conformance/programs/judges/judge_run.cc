@@ -267,6 +267,7 @@ MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,
       if (!finding || uncaught->library.empty()) finding = std::move(uncaught);
     }
   }
+  if (!finding) finding = JudgeHastyRetries(trial, run);
   if (finding && finding->kind != FindingKind::kUnexpected) BlameTool(trial, run, *finding);
   // A false reply proves a shared handle only if the service has stayed, and libqb is not at fault.
   if (finding && !finding->of_tool && !MeaningOf(trial).service_goes &&

@@ -31,6 +31,7 @@
 #include "conformance/programs/judges/judge_run.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/subject.h"
+#include "conformance/programs/situations/situations.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/lists.h"
@@ -109,6 +110,7 @@ class Story : public ProgramRunner {
     const Trial trial = TrialIn(runs_["judged"].ToPlan());
     CompleteBaseline(trial);
     MaybeFinding found = JudgeShownValues(baseline_);
+    if (!found) found = JudgeHandlesWithoutFault(baseline_.run);
     if (!found) found = ProgramJudge(baseline_).Find(trial, runs_["judged"].ToOutcome(), *this);
     if (!found) return {};
     const bool own = found->library.empty();

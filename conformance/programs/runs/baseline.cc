@@ -130,10 +130,10 @@ void AddLastStepsOfDaemon(const ProgramOutcome& waiting, Plan& plan) {
   NumberSteps(plan);
 }
 
-std::string DifferenceOfRuns(const ProgramOutcome& one, const ProgramOutcome& other,
-                             const IgnoredLines& ignored) {
+std::string DifferenceOfRuns(const Plan& plan, const ProgramOutcome& one,
+                             const ProgramOutcome& other, const IgnoredLines& ignored) {
   if (one.ending != other.ending)
-    return "it ended once as " + one.ending.text + ", once as " + other.ending.text;
+    return "it ended once " + HowItEnds(plan, one) + ", once " + HowItEnds(plan, other);
   const std::string output =
       FirstDifference(OutputAndFilesOf(one), OutputAndFilesOf(other), ignored);
   if (!output.empty()) return "it printed once " + output + " the other time";
@@ -260,7 +260,8 @@ class BaselineMaker {
     for (int i = 0; i < (baseline.daemon ? 1 : 2); ++i) {
       ProgramOutcome again;
       if (!Run(baseline.plan, again)) return Error(error_);
-      const std::string differs = DifferenceOfRuns(baseline.run, again, options_.ignored);
+      const std::string differs =
+          DifferenceOfRuns(baseline.plan, baseline.run, again, options_.ignored);
       // State that a snapshot did not undo may cause the difference, so retry without snapshots.
       if (!differs.empty() && runner_.StartAfresh()) return Make(plan);
       if (!differs.empty()) {
@@ -478,7 +479,8 @@ class BaselineMaker {
     baseline.errors = count(baseline.run.errors);
     baseline.steady_keys = CommonLines(baseline.steady_keys, run.keys);
     if (run.ending != baseline.run.ending) {
-      baseline.told.push_back("with each reply late by 50ms it ends as " + run.ending.text);
+      baseline.told.push_back("with each reply late by 50ms it ends " +
+                              HowItEnds(baseline.plan, run));
       return true;
     }
     LeaveOutChangedLines(baseline, run, "late replies change it");

@@ -141,6 +141,12 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
       AddIfNew(std::string(line), outcome.told);
     } else if (word == "lacks") {
       outcome.lacking_call = line;
+    } else if (word == "systemd") {
+      outcome.seeks_systemd = true;
+    } else if (word == "misused") {
+      const bool is_closed = TakeWord(line) == "closed";
+      const std::string call(TakeWord(line));
+      outcome.misuses.push_back({is_closed, call, std::string(line)});
     } else if (word == "tracks") {
       const int32_t mask = ParseNumber<int32_t>(TakeWord(line)).value_or(0);
       outcome.tracked.push_back({ParseTraceKey(line).value_or(""), mask});

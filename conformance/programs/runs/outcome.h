@@ -49,6 +49,13 @@ struct MemoryLeak {
   CallStack stack = {};             // the same with functions and lines, from the runner
 };
 
+// The first call of libcmap with a wrong handle that a process has made before any fault.
+struct HandleMisuse {
+  bool is_closed = false;  // otherwise no cmap_initialize has returned the handle
+  std::string call;        // its number in the trace
+  std::string sentence;
+};
+
 // All that was observed in one run of a program: its ending, output, trace, files and final map.
 struct ProgramOutcome {
   RunEnding ending;
@@ -77,9 +84,11 @@ struct ProgramOutcome {
   std::vector<FirstCallAtSite> places;  // filled only by ProgramRunner::FindPlaces
   std::string refused;                  // the first service of corosync that is not simulated
   std::string lacking_call;             // the first of its system calls that a world lacks
-  std::string corosync_failed;          // how the real corosync has ended by itself: "SIGSEGV"
-  std::vector<std::string> told;        // what the world could not do for the program
-  int crashed = 0;  // in a world: the signal by which a process has crashed first
+  bool seeks_systemd = false;           // one of its processes has looked for systemd
+  std::vector<HandleMisuse> misuses;
+  std::string corosync_failed;    // how the real corosync has ended by itself: "SIGSEGV"
+  std::vector<std::string> told;  // what the world could not do for the program
+  int crashed = 0;                // in a world: the signal by which a process has crashed first
   // Edges of the program's code that the run took, each with the magnitude of its count: "17.1".
   // Empty: the program was built without coverage.
   std::vector<std::string> edges;

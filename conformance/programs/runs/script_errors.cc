@@ -33,7 +33,11 @@ constexpr auto kErrorsOfPython = std::to_array<PythonError>({
 });
 constexpr auto kErrorsOfRuby = std::to_array<std::string_view>(
     {"NoMethodError", "NameError", "TypeError", "ZeroDivisionError"});
+constexpr auto kErrorsOfNode =
+    std::to_array<std::string_view>({"TypeError", "ReferenceError", "RangeError"});
 constexpr std::string_view kPythonTraceback = "Traceback (most recent call last):";
+constexpr std::string_view kFrameOfNode = "    at ";
+constexpr std::string_view kPanicOfGo = "panic: runtime error: ";
 
 // As TakeTo, but the separator is a whole text.
 std::string_view TakeBefore(std::string_view& text, std::string_view separator) {
@@ -191,21 +195,69 @@ std::optional<ScriptError> ErrorOfRuby(std::string_view line) {
                      IsListed(name, kErrorsOfRuby), source.find(".full_message") != source.npos};
 }
 
+// Returns "check.js:3" for "    at main (/opt/check.js:3:10)". Empty: Node.js owns the frame.
+std::string PlaceInFrameOfNode(std::string_view frame) {
+  frame = Trimmed(frame.substr(kFrameOfNode.size()), " {)");
+  frame.remove_prefix(frame.rfind('(') + 1);
+  if (frame.starts_with("node:") || std::ranges::count(frame, ':') < 2) return {};
+  return std::string(BaseNameOf(frame.substr(0, frame.rfind(':'))));
+}
+
+// `lines[at]` may be "TypeError [ERR_INVALID_ARG_TYPE]: text", above a stack. Node.js prints an
+// uncaught error between a line that marks its column with ^, and the line "Node.js v20.1.0".
+std::optional<ScriptError> ErrorOfNode(std::span<const std::string> lines, size_t at) {
+  const std::string name = lines[at].substr(0, lines[at].find_first_of(": "));
+  if (!name.ends_with("Error")) return {};
+  const auto is_frame = [](const std::string& line) { return line.starts_with(kFrameOfNode); };
+  const auto rest = lines.subspan(at);
+  auto frame = std::ranges::find_if(rest, is_frame);
+  if (frame == rest.end()) return {};
+  std::string place;
+  for (; place.empty() && frame != rest.end() && is_frame(*frame); ++frame)
+    place = PlaceInFrameOfNode(*frame);
+  const auto is_marker = [](const std::string& line) { return Trimmed(line).starts_with('^'); };
+  const auto is_version = [](const std::string& line) { return line.starts_with("Node.js v"); };
+  const bool is_uncaught =
+      std::ranges::any_of(lines.first(at).last(std::min<size_t>(at, 2)), is_marker) &&
+      std::ranges::any_of(rest, is_version);
+  return ScriptError{lines[at], place.empty() ? "Node.js" : place, IsListed(name, kErrorsOfNode),
+                     !is_uncaught};
+}
+
+// `lines` begin with kPanicOfGo. Each frame below is a line with the function, and one such as
+// "\t/src/main.go:12 +0x1d". A program that recovers gets its stack from runtime/debug.
+std::optional<ScriptError> ErrorOfGo(std::span<const std::string> lines) {
+  ScriptError error = {lines.front(), {}, /*of_programming=*/true};
+  for (size_t i = 1; i + 1 < lines.size() && error.place.empty(); ++i) {
+    if (!lines[i + 1].starts_with('\t') || lines[i + 1].find(".go:") == std::string::npos) continue;
+    error.is_caught = error.is_caught || lines[i].starts_with("runtime/debug.");
+    if (BeginsWithOneOf(lines[i], {"panic(", "runtime.", "runtime/", "internal/"})) continue;
+    std::string_view place = BaseNameOf(Trimmed(lines[i + 1]));
+    error.place = TakeTo(place, " ");
+  }
+  return error.place.empty() ? std::nullopt : std::optional(error);
+}
+
 }  // namespace
 
 std::vector<ScriptError> ScriptErrorsIn(const ProgramOutcome& run) {
   std::vector<ScriptError> errors;
   for (const std::string& text : {OwnErrorOutputOf(run), run.output}) {
-    if (text.find(kPythonTraceback) == text.npos && text.find(":in ") == text.npos) continue;
+    const auto has = [&text](std::string_view part) { return text.find(part) != text.npos; };
+    const bool of_node = has(kFrameOfNode);
+    if (!of_node && !has(kPythonTraceback) && !has(":in ") && !has(kPanicOfGo)) continue;
     const std::vector<std::string> lines = SplitLines(text);
     for (size_t i = 0; i < lines.size(); ++i) {
       std::optional<ScriptError> error;
       if (lines[i].ends_with(kPythonTraceback)) {
         error = ErrorOfPython(std::span(lines).subspan(i + 1));
+      } else if (lines[i].starts_with(kPanicOfGo)) {
+        error = ErrorOfGo(std::span(lines).subspan(i));
       } else if (i == 0 || !lines[i - 1].starts_with("\tfrom ")) {
         // Skip an error directly below a backtrace: Ruby prints the cause of an error there.
         error = ErrorOfRuby(lines[i]);
       }
+      if (!error && of_node) error = ErrorOfNode(lines, i);
       if (error) errors.push_back(std::move(*error));
     }
   }

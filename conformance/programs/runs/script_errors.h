@@ -1,5 +1,5 @@
-// Reads the tracebacks of scripts in Python and Ruby. The interpreter prints an uncaught error and
-// exits with 1, which otherwise looks like a correct report of a failure.
+// Reads the tracebacks of Python, Ruby, Node.js and Go. Their runtime prints an uncaught error and
+// exits with 1 or 2, which otherwise looks like a correct report of a failure.
 #pragma once
 
 #include <string>

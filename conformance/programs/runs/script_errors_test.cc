@@ -37,6 +37,35 @@ TEST(ScriptErrors, AreOfProgrammingByTheirClass) {
   EXPECT_EQ(Uncaught("/opt/a.rb:3:in `main': no corosync (RuntimeError)\n"), "");
 }
 
+TEST(ScriptErrors, OfNodeAreUncaughtBetweenItsMarkerAndItsVersion) {
+  const std::string marker = "/opt/a b.js:3\nrows[1].trim()\n        ^\n\n";
+  const std::string stack =
+      "\n    at Array.map (<anonymous>)\n    at join (node:path:12:7)\n"
+      "    at main (/opt/a b.js:3:9)\n    at /opt/a b.js:9:1\n";
+  const std::string version = "\nNode.js v20.1.0\n";
+  EXPECT_EQ(Uncaught(marker + "TypeError: no trim" + stack + version),
+            "a b.js:3 TypeError: no trim");
+  EXPECT_NE(Uncaught(marker + "RangeError [ERR_OUT_OF_RANGE]: a\nb" + stack + version), "");
+  EXPECT_NE(Uncaught(marker + "ReferenceError: rows" + stack + version), "");
+  EXPECT_EQ(Uncaught(marker + "Error: no corosync" + stack + version), "");
+  EXPECT_EQ(Uncaught("TypeError: logged" + stack), "");
+  EXPECT_EQ(Uncaught("TypeError: logged" + stack + marker + "Error: no ring" + stack + version),
+            "");
+}
+
+TEST(ScriptErrors, OfGoAreRuntimeErrorsThatItHasNotRecoveredFrom) {
+  const std::string panic = "panic: runtime error: index out of range [1] with length 1";
+  const std::string head = "\n\ngoroutine 1 [running]:\n";
+  const std::string frames =
+      "panic({0x4a, 0xc0})\n\t/go/src/runtime/panic.go:770 +0x132\n"
+      "main.main()\n\t/src/level.go:12 +0x1d\n";
+  EXPECT_EQ(Uncaught(panic + head + frames), "level.go:12 " + panic);
+  EXPECT_EQ(Uncaught("panic: no corosync" + head + frames), "");
+  EXPECT_EQ(Uncaught(panic + "\n"), "");
+  EXPECT_EQ(Uncaught(panic + head + "runtime/debug.Stack()\n\t/go/stack.go:24 +0x5e\n" + frames),
+            "");
+}
+
 TEST(ScriptErrors, AreCaughtWhereTheirTracebackBegins) {
   EXPECT_NE(Uncaught(Traceback("/usr/lib/python3.11/threading.py", "_bootstrap", "KeyError")), "");
   EXPECT_EQ(Uncaught(Traceback("/opt/check.py", "main", "KeyError")), "");

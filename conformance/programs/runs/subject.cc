@@ -1,5 +1,6 @@
 #include "conformance/programs/runs/subject.h"
 
+#include <algorithm>
 #include <csignal>
 #include <string_view>
 
@@ -37,7 +38,20 @@ std::string NoteOnRefusedService(const ProgramOutcome& run) {
          ": only cmap is simulated; --corosync gives it all services";
 }
 
+constexpr char kAdviceOnSystemd[] =
+    "it asks for systemd, which does not run here: put a stub of systemctl into its PATH, as "
+    "docs/guides/programs.md shows under \"Scripts that ask systemd\"";
+
 }  // namespace
+
+std::string HowItEnds(const Plan& plan, const ProgramOutcome& run) {
+  const auto has_ended_it = [&run](const Step& step) {
+    return step.op == Op::kSignal && step.signal == run.ending.signal &&
+           step.after_ns.value_or(0) <= run.end_ns;
+  };
+  if (std::ranges::none_of(plan.steps, has_ended_it)) return "as " + run.ending.text;
+  return "by the " + SignalName(*run.ending.signal) + " that cmapsim sends";
+}
 
 bool EndsItself(const ProgramOutcome& run) {
   const auto kind = run.ending.kind;
@@ -61,6 +75,9 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
   }
   if (!run.refused.empty() && EndsItself(run)) return fails + "; " + NoteOnRefusedService(run);
   if (run.ending.kind == EndingKind::kExit) {
+    // Keys cannot be what a program misses that has not asked for any.
+    if (run.seeks_systemd && !HasServiceRequest(run.trace)) return fails + "; " + kAdviceOnSystemd;
+    if (run.seeks_systemd) fails.append("; ").append(kAdviceOnSystemd);
     if (Vocabulary().Says(Topic::kTerminal, run.errors + "\n" + run.output)) {
       return fails +
              "; it needs a terminal, and has none here: give it options for scripts, and "
@@ -132,6 +149,7 @@ std::string WhyUnused(const ProgramOutcome& run) {
   if (HasServiceRequest(run.trace)) return {};
   if (!run.refused.empty()) return NoteOnRefusedService(run);
   if (run.listens) return "it never calls libcmap: " + AdviceForServers();
+  if (run.seeks_systemd) return std::string("it never calls libcmap; ") + kAdviceOnSystemd;
   return "it never calls libcmap, so that no fault of CMAP can reach it: give it the arguments and "
          "the --plan with which it does, and keep a daemon in the foreground";
 }

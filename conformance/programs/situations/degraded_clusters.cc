@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "conformance/programs/situations/situations.h"
 #include "sim/core/text.h"
@@ -38,12 +39,14 @@ struct ClusterShape {
       last_id = std::max(last_id, number(KeyOfNode(nodes, "nodeid"), 0));
     }
     votes += number("quorum.device.votes", 0);
+    local = number("nodelist.local_node_pos", 0);
   }
 
   uint32_t nodes = 0;
   uint32_t links = 0;
   uint32_t votes = 0;
   uint32_t last_id = 0;
+  uint32_t local = 0;  // the position of the program's node
   bool has_ipv6 = false;
 };
 
@@ -112,7 +115,44 @@ Trial WithoutNodeNames(const ClusterShape& shape) {
   return {{}, {ReloadWith({}, names)}};
 }
 
+// Gives the program's node the last position, and the last node that of the program's.
+void MoveLocalNodeToEnd(const std::string& keys, const ClusterShape& shape, Step& reload) {
+  const std::string last = KeyOfNode(shape.nodes - 1, "");
+  std::vector<FirstKey> swapped = reload.keys;
+  for (size_t i = 0; i < reload.keys.size(); ++i) {
+    const FirstKey& added = reload.keys[i];
+    if (!added.key.starts_with(last)) continue;
+    const std::string local = KeyOfNode(shape.local, added.key.substr(last.size()));
+    const auto own = ParseValue(ValueIn(keys, local));
+    if (!own) return;
+    swapped[i].value = *own;
+    swapped.push_back({local, added.value});
+  }
+  reload.keys = std::move(swapped);
+}
+
 }  // namespace
+
+void AddLargeNodelist(const Baseline& baseline, std::vector<Trial>& trials) {
+  const auto reads = [&baseline](const char* prefix) {
+    return baseline.run.trace.find(std::string(" key=") + prefix) != std::string::npos;
+  };
+  if (!baseline.real_corosync && !reads("nodelist") && !reads("runtime.members") &&
+      !reads("stats.knet"))
+    return;
+  ClusterShape shape(baseline.run.keys);
+  if (shape.nodes == 0 || shape.nodes >= kLargeNodelist) return;
+  Trial trial = {{}, {ReloadWith({})}};
+  while (shape.nodes < kLargeNodelist) {
+    ListFurtherNode(shape, trial.steps[0]);
+    if (baseline.real_corosync) continue;  // each member would cost a daemon
+    Step& joins = trial.steps.emplace_back();
+    joins.op = Op::kMember;
+    joins.node = shape.last_id;
+  }
+  MoveLocalNodeToEnd(baseline.run.keys, shape, trial.steps[0]);
+  trials.push_back(std::move(trial));
+}
 
 void AddDegradedClusters(const Baseline& baseline, std::vector<Trial>& trials) {
   const ClusterShape shape(baseline.run.keys);

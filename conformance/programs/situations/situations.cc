@@ -1,13 +1,28 @@
 #include "conformance/programs/situations/situations.h"
 
+#include <string_view>
 #include <utility>
 
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
+#include "sim/plan/trace/line.h"
 
 namespace cmapsim {
 inline namespace programs {
+
+MaybeFinding JudgeHandlesWithoutFault(const ProgramOutcome& run) {
+  if (run.misuses.empty()) return {};
+  const HandleMisuse& first = run.misuses.front();
+  ProgramFinding finding = {first.is_closed ? FindingKind::kMisuses : FindingKind::kUnknownHandle,
+                            "without any fault, " + first.sentence, "without a fault"};
+  std::string_view trace = run.trace;
+  for (int64_t number = 1; !trace.empty() && finding.line == 0; ++number) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>' && line.Word(0) == first.call) finding.line = number;
+  }
+  return finding;
+}
 
 // The id of a finding can depend on this order, so a new situation goes to the end.
 std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
@@ -30,6 +45,7 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
   AddRemakes(baseline, trials);
   AddOptionalKeys(baseline, trials);
   AddDegradedClusters(baseline, trials);
+  AddLargeNodelist(baseline, trials);
   RemoveImpossible(baseline.possible_changes(), trials);
   return trials;
 }
@@ -42,6 +58,7 @@ std::vector<ProgramFinding> FindingsOfBaseline(const Baseline& baseline) {
   }
   if (auto uncaught = JudgeUncaught({}, baseline.run, " without any fault"))
     findings.push_back(std::move(*uncaught));
+  if (auto misuse = JudgeHandlesWithoutFault(baseline.run)) findings.push_back(std::move(*misuse));
   if (auto pile = JudgePiledUpHandles(baseline.run)) findings.push_back(std::move(*pile));
   if (baseline.daemon) return findings;
   if (auto wrong = JudgeShownValues(baseline)) findings.push_back(std::move(*wrong));

@@ -18,6 +18,9 @@ inline namespace programs {
 // What the program does wrong without any disturbance.
 [[nodiscard]] std::vector<ProgramFinding> FindingsOfBaseline(const Baseline& baseline);
 
+// Finds a request through a closed handle, or a call with a handle that the process never got.
+[[nodiscard]] MaybeFinding JudgeHandlesWithoutFault(const ProgramOutcome& run);
+
 // --- bursts.cc
 // Finds programs that lose a wake-up: a change comes while they still work on the one before, and
 // they do not see it until something else wakes them.
@@ -38,6 +41,9 @@ void AddBursts(const Baseline& baseline, std::vector<Trial>& trials);
 // Beside the real corosync, adds four trials: without quorum, with a dead link, with a quorum
 // device, and without node names. DegradationOf (trials.h) knows each by its first key.
 void AddDegradedClusters(const Baseline& baseline, std::vector<Trial>& trials);
+// Adds a trial with kLargeNodelist nodes, of which the program's own is the last. With the
+// simulated service, it does so only for a program that reads keys of nodes.
+void AddLargeNodelist(const Baseline& baseline, std::vector<Trial>& trials);
 
 // --- early_service.cc
 // Two faults at the beginning of a client's work, which also hit clients of CPG and quorum: the
@@ -48,6 +54,8 @@ void AddDegradedClusters(const Baseline& baseline, std::vector<Trial>& trials);
 void AddLongRefusal(std::vector<Trial>& trials);
 // Finds a program that retries without a pause in the trial of AddLongRefusal. It may give up.
 [[nodiscard]] MaybeFinding JudgeLongRefusal(const Trial& trial, const ProgramOutcome& run);
+// Finds a program that gives up in that trial, after ten or more attempts without a pause.
+[[nodiscard]] MaybeFinding JudgeHastyRetries(const Trial& trial, const ProgramOutcome& run);
 
 // Adds trials in which the service dies after a reply, before the program takes a pending event.
 void AddDeathsAfterReplies(const Baseline& baseline, std::vector<Trial>& trials);

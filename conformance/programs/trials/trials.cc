@@ -300,7 +300,10 @@ std::string_view DegradationOf(const Trial& trial) {
   if (reload.keys.empty()) return "without node names";
   const std::string& key = reload.keys.front().key;
   if (key == kDeviceHostKey) return "with a quorum device";
-  return key == "quorum.expected_votes" ? "without quorum" : "with a dead link";
+  if (key == "quorum.expected_votes") return "without quorum";
+  const std::string last_id = "nodelist.node." + std::to_string(kLargeNodelist - 1) + ".nodeid";
+  return std::ranges::count(reload.keys, last_id, &FirstKey::key) > 0 ? kWithLargeNodelist
+                                                                      : "with a dead link";
 }
 
 bool IsOptionalKeyStart(const Trial& trial) {
@@ -341,6 +344,7 @@ std::string DisturbanceText(const Trial& trial) {
   // A finding's id has the text of its trials that comes first in the alphabet. Ids must not
   // change, so the text of a new kind of trial must sort after "service".
   if (IsSlowCallback(trial)) return "slow callback + " + DisturbanceText({{}, trial.steps});
+  if (DegradationOf(trial) == kWithLargeNodelist) return "very large nodelist at the start";
   if (const std::string_view state = DegradationOf(trial); !state.empty())
     return "unusual start " + std::string(state);
   if (IsOptionalKeyStart(trial)) return "unusual start with an optional key";

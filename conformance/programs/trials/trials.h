@@ -66,6 +66,9 @@ inline constexpr Nanos kSlowCallback = 22 * kMillisecond;
 // Returns the state of the cluster in a trial of AddDegradedClusters, such as "without
 // quorum". Empty: it is no such trial.
 [[nodiscard]] std::string_view DegradationOf(const Trial& trial);
+// The number of nodes, and the DegradationOf, of the trial of AddLargeNodelist.
+inline constexpr uint32_t kLargeNodelist = 20;
+inline constexpr std::string_view kWithLargeNodelist = "with a large nodelist";
 // Tells whether the trial only starts the program with a key that is usually absent. Among the
 // changes of keys, only these have no `after`.
 [[nodiscard]] bool IsOptionalKeyStart(const Trial& trial);

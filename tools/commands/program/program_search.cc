@@ -124,7 +124,6 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.AddRepeatable(
       "--env", "NAME=VALUE", options.variables,
       "For programs: give it this variable; NAME alone takes its value here. Repeatable");
-  line.Ignore({"--world"});
   AddCorosyncOptions(line, options.corosync);
   line.AllowAlone("--corosync", kMachinesCorosync);
   AddWritableOption(line);

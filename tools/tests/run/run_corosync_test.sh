@@ -88,15 +88,15 @@ faults:
 script='sleep 7 | corosync-cmapctl -t test.a & sleep 1
 for value in 1 2 3 4 5 6 7 8; do corosync-cmapctl -s test.a u8 $value; sleep 1; done
 corosync-cmapctl -g test.a; wait'
-for service in --world --corosync; do
-  "$cmapsim" run "$service" --plan="$work/plan.yaml" --trace="$work/trace" -- sh -c "$script" 2>&1 |
+for service in '' --corosync; do
+  "$cmapsim" run ${service:+"$service"} --plan="$work/plan.yaml" --trace="$work/trace" -- sh -c "$script" 2>&1 |
     grep -v '^cmapsim: ' >"$work/seen$service"
   grep -E '^[0-9]+ (\*|\| service) ' "$work/trace" | cut -d ' ' -f 2- |
     sed 's/connection=[0-9]* //' >>"$work/seen$service"
   count=$((count + 1))
 done
 [[ $(grep -c '^\* ' "$work/seen--corosync") == 8 ]] || fail 'not all faults were injected' "$(<"$work/seen--corosync")"
-diff "$work/seen--world" "$work/seen--corosync" >"$work/err" || fail 'the services differ' "$(<"$work/err")"
+diff "$work/seen" "$work/seen--corosync" >"$work/err" || fail 'the services differ' "$(<"$work/err")"
 
 # And at the other services. What needs the ring is refused during a synchronisation.
 write_plan 'faults: [{fault: service.reply.error, nth: 5, error: CS_ERR_TRY_AGAIN}]'

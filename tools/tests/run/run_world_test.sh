@@ -38,9 +38,6 @@ for plan in 'faults: [{fault: service.process.restart, nth: 3, delay: 100s}, {fa
   [[ $out == *connected*connected* ]] || fail "$last" 'never connects again' "$out"
 done
 
-# Flags of older scripts have no effect.
-run 0 --world --virtual-host -- true
-
 # A fault counts the calls of the first process, also after it has replaced its program.
 printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED}]\n' >"$work/refused.yaml"
 run 1 --plan="$work/refused.yaml" -- env corosync-cmapctl -g totem.version

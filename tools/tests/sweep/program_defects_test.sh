@@ -25,6 +25,7 @@ wrong_and_right() {
 test_case 'each wrong client has one finding, and its right version has none'
 wrong_and_right <<'END'
 frees_twice|service.reply.*|crash: cmap_get_string
+retries_at_once|service.accept.*|retries without a pause: cmap_initialize|it tries to connect 25 times
 takes_one_event|host.epoll_wait.delay|silently stopped
 works_in_handler|host.signal*|no end after signal
 starves_signal|peer set * steadily|no end after signal|one cmap_dispatch does not return
@@ -43,6 +44,15 @@ for seconds in 0 1000; do
   sweep 0 --corosync --faults='service.multicast.*' -- "$clients/multicast_unchecked_right" $seconds
 done
 search 1 'with schedule' fuzz --runs=200 -- "$clients/starts_thread_early_wrong"
+
+test_case 'wrong handles in the run without faults'
+sweep 1 --faults=service.reply.delay -- "$clients/mixes_handles_wrong"
+prints 'finding: unknown handle'
+sweep 1 --faults=service.reply.delay -- "$clients/mixes_handles_wrong" reads
+prints 'finding: handle used after finalize'
+run 2 --strict -- "$clients/mixes_handles_wrong" reads
+says 'note: mixes_handles_wrong calls cmap_get_uint32 with a handle that it has finalized'
+sweep 0 --faults=service.reply.delay -- "$clients/mixes_handles_right"
 
 test_case 'the finding says what to correct'
 while IFS='|' read -r client faults finding words; do

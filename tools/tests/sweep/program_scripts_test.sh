@@ -54,6 +54,39 @@ main()'
 
 search 2 'without any fault: exit 2: CRITICAL: no ring;' sweep -- sh -c 'echo CRITICAL: no ring; echo; exit 2'
 
+test_case 'a finding names the command of a tool, and no place in it'
+search 1 'called from the command corosync-cmapctl -g totem.version' sweep --faults='service.accept.refuse ENOMEM' \
+  -- sh -c 'corosync-cmapctl -g totem.version 2>/dev/null; true'
+out+=$(cat "$work"/findings/corosync-cmapctl*/*accept.refuse*/finding.txt)
+[[ $out != *corosync-cmapctl+0x* && $out != *'debugging information'* ]] || fail "$last" "$out"
+
+test_case 'a large nodelist, of which the last node is the local one'
+search 1 'crash SIGSEGV' sweep --faults='*nodelist*' -- sh -c 'case $(corosync-cmapctl nodelist. runtime.members.) in
+  *"local_node_pos (u32) = 19"*"node.19.name (str) = node1"*members.20.status*) kill -SEGV $$ ;; esac'
+prints 'in a cluster with a large nodelist'
+
+test_case 'a script that asks systemd'
+asks='systemctl is-active --quiet corosync && corosync-cmapctl -g totem.version'
+search 2 'put a stub of systemctl into its PATH' sweep -- sh -c "$asks"
+[[ $out != *keys* ]] || fail "$last" "$out"
+mkdir "$work/stubs"
+ln -s /bin/true "$work/stubs/systemctl"
+PATH=$work/stubs:$PATH search 0 'no finding' sweep --faults='service.accept.*' -- sh -c "$asks"
+
+test_case 'a listing gives the keys'
+printf '$ corosync-cmapctl\r\ntotem.cluster_name (str) = a = b\r\napp.blob (bin)\r\nstats.pg.msg_reserved (u32) = 7\r\n' >"$work/listing"
+run 0 --plan="$work/listing" -- sh -c 'corosync-cmapctl; corosync-cmapctl -m stats stats.pg.msg_r; ! corosync-cmapctl -d totem.cluster_name | grep deleted'
+in_order 'totem.cluster_name (str) = a = b' 'msg_reserved (u32) = 7'
+says 'listing:3:1: app.blob is left out'
+says CS_ERR_ACCESS
+search 0 'app.blob is left out' sweep --plan="$work/listing" --faults='service.accept.*' -- corosync-cmapctl
+
+test_case "a swept fault may keep the run from the plan's own fault"
+write_plan 'faults: [{fault: service.reply.delay, nth: 2, delay: 1s}]'
+search 0 ': complete' sweep --plan="$work/plan.yaml" --faults='service.accept.*' -- corosync-cmapctl totem.
+write_plan 'faults: [{fault: service.reply.delay, nth: 999, delay: 1s}]'
+search 2 'NOT COMPLETE' sweep --plan="$work/plan.yaml" --faults='service.accept.*' -- corosync-cmapctl totem.
+
 test_case 'a child that crashes, although its parent ends well'
 search 1 'one of its processes ends by SIGSEGV' sweep --faults='host.malloc.*' \
   -- sh -c 'fixtures/programs/wrong/memory_unchecked_wrong; true'

@@ -3,7 +3,7 @@
   given: READER; REFUSED; note crashed app:main
   breaks: [ends crash SIGSEGV, LASTING; LATE; ends crash SIGSEGV]
   keeps: [ends exit 1, ends limit trace, SIGHUP; ends crash SIGHUP]
-- finds: crash [] crash SIGTERM
+- finds: crash [] it ends by the SIGTERM that cmapsim sends
   given: LASTING; 2h ends crash SIGTERM
   breaks: REFUSED
   keeps: LATE  # it may set its handler too late
@@ -52,10 +52,10 @@
   given: READER; REFUSED; prints limit 3
   breaks: 'says (/bin/app+0x12ab): runtime error: overflow'
   keeps: 'says main(): runtime error: cannot connect'
-- finds: 'crash [panic: runtime error: integer divide by zero]'  # of a Go program
+- finds: crash [traceback from level.go:7] integer divide by zero
   given: READER; REFUSED; ends exit 2
-  breaks: 'says panic: runtime error: integer divide by zero'
-  keeps: 'says cannot connect: error 2'
+  breaks: "says panic: runtime error: integer divide by zero; says main.main(); says \t/src/level.go:7"
+  keeps: ['says cannot connect: error 2', 'says recovered from panic: runtime error: divide by zero']
 - finds: hang [] it stops making calls
   given: READER; ends hang
   breaks: switch at=5 task=1
@@ -106,6 +106,36 @@
   keeps: CONNECTS; READS_3
   unless:
     it does so without a fault: usual finalize -> CS_OK; finalize -> CS_ERR_BAD_HANDLE
+- finds: handle used after finalize [without a fault] without any fault, app calls cmap_get
+  given: READER; prints limit 3
+  breaks: usual note misused closed 1 app calls cmap_get
+  keeps: ends exit 0
+- finds: unknown handle [without a fault] without any fault, app calls cmap_finalize
+  given: READER; prints limit 3
+  breaks: usual note misused unknown 1 app calls cmap_finalize
+  keeps: ends exit 0
+- finds: retries without a pause [connects] it tries to connect 10 times
+  given: READER; fault service.accept.refuse errno=EAGAIN nth=1 for=30s; COMPLAINS; 1m ends exit 1
+  breaks:
+    - 10x0 NOT_READY
+    - 10x1us NOT_READY  # sched_yield
+    - 10x30us READS_CLOCK_AND_NOT_READY
+    - 3x1s NOT_READY; 5s 10x0 NOT_READY
+  keeps:
+    - 9x0 NOT_READY
+    - 10x1ms READS_CLOCK_AND_NOT_READY
+    - 10x1us WAITS_AND_NOT_READY
+    - 10x0 initialize task={}1 -> CS_ERR_TRY_AGAIN
+    - 10x0 initialize -> CS_ERR_LIBRARY
+  unless:
+    it goes on trying: 1s NOT_READY
+    it connects at last: 30s CONNECTS
+- finds: retries without a pause [connects] it tries to connect 10 times  # a client of CPG
+  given: |
+    fault service.accept.refuse errno=EAGAIN nth=1 for=30s; COMPLAINS; 1m ends exit 1
+    9x0 * 0 service.accept.refuse; summary counts connect=10
+  breaks: says no group
+  keeps: ['1s * 0 service.accept.refuse', 30s ACCEPTED, summary counts connect=10 pthread_create=9]
 - finds: left open [] 1 fds
   given: summary left fds=2; usual summary left fds=1
   breaks: [REFUSED, NO_MEMORY; summary left fds=2 connections=1]

@@ -12,6 +12,9 @@ SETS_MARK: set key=app.mark value=uint8:1 -> CS_OK
 STARTS: CONNECTS; TRACKS; READS_3; prints limit 3
 FOLLOWS: HEARS_7; prints limit 7
 COMPLAINS: says no answer
+NOT_READY: initialize -> CS_ERR_TRY_AGAIN
+READS_CLOCK_AND_NOT_READY: 0 | clock_gettime 1 result=0; NOT_READY
+WAITS_AND_NOT_READY: 0 | pthread_cond_timedwait result=110; NOT_READY
 
 # What happens to it.
 REFUSED: fault service.reply.error error=CS_ERR_NO_MEMORY
