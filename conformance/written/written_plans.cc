@@ -72,11 +72,7 @@ ErrorOr<std::string> ReadPlanFile(const std::string& path) {
   auto text = ReadFile(path);
   if (text || access(path.c_str(), F_OK) == 0) return text;
   if (const WrittenPlan* plan = FindWrittenPlan(path)) return std::string(plan->text);
-  // Accept the old file names under which two written plans were released.
-  constexpr std::string_view kOld = "-leaves-an-empty-folder.yaml";
-  if (!path.ends_with(kOld)) return text;
-  return ReadPlanFile(path.substr(0, path.size() - kOld.size()) +
-                      "-leaves-an-empty-directory.yaml");
+  return text;
 }
 
 std::string TextOfPlan(const std::string& path) {

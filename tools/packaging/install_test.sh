@@ -17,13 +17,13 @@ has_line() {
 test_case 'help and wrong use'
 has_line 0 '^Builds cmapsim and installs it' "$install" --help
 has_line 2 'unknown option' "$install" --prefix=
-has_line 2 'is a second prefix' "$install" --prefix=/opt "$work/x" /usr
-has_line 2 'PREFIX opt: is relative' "$install" "$work/x" opt
-has_line 2 'PREFIX=/usr: is not a directory' "$install" PREFIX=/usr
-has_line 2 'cannot be written' "$install" /dev/null /usr
+has_line 2 'is a second prefix' "$install" --prefix=/opt --prefix=/usr
+has_line 2 'PREFIX opt: is relative' "$install" --prefix=opt
+has_line 2 'unknown option; expected .*destdir=DIR.' "$install" "$work/x" /usr
+has_line 2 'cannot be written' "$install" --destdir=/dev/null --prefix=/usr
 test_case 'an installation with DESTDIR'
 has_line 0 "^installed: $work/stage/opt/cmapsim/bin/cmapsim" env DESTDIR="$work/stage" PREFIX=/opt/cmapsim "$install"
-# Arguments override the environment. Installed files name the prefix, and not DESTDIR.
+# Installed files name the prefix, and not DESTDIR.
 grep -q '^prefix=/opt/cmapsim$' "$work/stage/opt/cmapsim/lib/pkgconfig/cmapsim.pc" || fail 'another prefix in cmapsim.pc'
 # Installed files must not contain paths of the build.
 paths=$(grep -rlE "$(realpath "$install" | sed 's|/tools/install$||')|/execroot/|bazel-out/.*/bin/(sim|testing|tools)" "$work/stage")
@@ -34,7 +34,6 @@ programs=0
 while IFS= read -r program; do
   programs=$((programs + 1))
   program=${program/#testing\/fuzz/sim/fuzz}
-  program=${program/#testing\/unit/sim/api/testing}
   [[ -e $work/stage/opt/cmapsim/lib/cmapsim/${program/cluster\/first/world/init/first} ]] || fail "$program is not installed: add it to tools/install"
 done < <(find -L sim testing/{fuzz,unit} conformance tools -type f -exec sh -c 'head -c 4 "$1" | grep -q ELF' sh {} \; -print)
 ((programs > 5)) || fail "only $programs programs are built with the command"
@@ -47,12 +46,12 @@ has_line 0 '^installed' env HOME="$work" "$install" '--prefix=~/with space'
 # The printed lines make the command and the libraries known, and then they are not printed again.
 with_lines=(bash -c "$(grep '^  export ' <<<"$out"); \"\$@\"" bash)
 has_line 0 '^[0-9.]+$' "${with_lines[@]}" sh -c 'cmapsim --version && pkg-config --modversion cmapsim'
-ends 0 "${with_lines[@]}" "$install" '' "$blank"
+ends 0 "${with_lines[@]}" "$install" --prefix="$blank"
 prints_just "installed: $blank/bin/cmapsim"
 has_line 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
 has_line 0 '^removed' "$install" --uninstall --prefix="$blank"
 [[ $(find "$blank" | sort) == "$before" ]] || fail "after --uninstall there is: $(find "$blank")"
-has_line 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall '' "$blank"
+has_line 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall --prefix="$blank"
 
 test_case 'the commands work after the directory was moved'
 mv "$work/stage/opt/cmapsim" "$work/moved"

@@ -21,11 +21,6 @@ namespace {
 
 FileCheck g_file_check = nullptr;
 
-// An installation keeps the library for test programs at the place where it was released.
-std::string_view InstalledPathOf(std::string_view place) {
-  return place == kTestHost ? "sim/api/testing/libcmapsim_tests.so" : place;
-}
-
 std::string& RememberedCommand() {
   static std::string command;
   return command;
@@ -58,11 +53,9 @@ std::optional<std::string> FindBelowRoots(std::string_view place, int mode) {
 }
 
 ErrorOr<std::string> FindFileWithAccess(std::string_view place, int mode) {
-  const std::string_view installed = InstalledPathOf(place);
-  auto found = FindBelowRoots(place, mode);
-  if (!found && installed != place) found = FindBelowRoots(installed, mode);
+  const auto found = FindBelowRoots(place, mode);
   if (!found) {
-    return Error("missing file: " + std::string(installed) + ", expected below " + Roots()[0] +
+    return Error("missing file: " + std::string(place) + ", expected below " + Roots()[0] +
                  "; install cmapsim again, or build it with: bazel build //tools:cmapsim");
   }
   if (g_file_check == nullptr) return *found;
@@ -120,9 +113,6 @@ ErrorOr<std::string> FindWorker(std::string_view place) { return FindFileWithAcc
 std::string RootOfFile(const std::string& path, std::string_view place) {
   std::string root = DirectoryOf(path);
   std::error_code error;
-  const std::string_view installed = InstalledPathOf(place);
-  if (installed != place && std::filesystem::canonical(path, error).string().ends_with(installed))
-    place = installed;
   for (const char each : place) root += each == '/' ? "/.." : "";
   return std::filesystem::canonical(root, error);
 }

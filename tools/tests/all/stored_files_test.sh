@@ -100,7 +100,4 @@ done
 opens 0 '0 newly failing, *' compare "$checked" "$checked"
 opens 0 '0 newly failing, *' compare "$checked" "$cluster/result.json"
 
-test_case 'a shipped plan by its released name'
-call 0 replay fixtures/plans/sweep/death-leaves-an-empty-folder.yaml
-
 finish
