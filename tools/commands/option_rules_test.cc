@@ -204,9 +204,19 @@ TEST_F(OptionRulesTest, ADefaultBreaksNoRule) {
 }
 
 TEST_F(OptionRulesTest, TwoNamesOfAnOptionMustAgree) {
-  EXPECT_EQ(ParsedUse({"check", "--cases=3", "--runs=3"}).refusal, "");
-  EXPECT_EQ(ParsedUse({"check", "--cases=3", "--runs=4"}).refusal,
-            "--runs is another name of --cases; expected one of them");
+  EXPECT_EQ(ParsedUse({"sweep", "--findings=a", "--output=a"}).refusal, "");
+  EXPECT_EQ(ParsedUse({"sweep", "--findings=a", "--output=b"}).refusal,
+            "--output is another name of --findings; expected one of them");
+}
+
+TEST_F(OptionRulesTest, TheTypedOptionsAreKnownAfterASyntaxError) {
+  for (const char* const mistake : {"--no-such-option", "--cases=x", "--clause="}) {
+    const ParsedUse use({"check", mistake, "--json", "a.json"});
+    EXPECT_NE(use.syntax_error, "") << mistake;
+    const std::vector<GivenOption> typed = use.command().Typed();
+    const auto json = std::ranges::find(typed, "--json", &GivenOption::name);
+    EXPECT_TRUE(json != typed.end() && json->value == "a.json") << mistake;
+  }
 }
 
 TEST_F(OptionRulesTest, AMissingPathIsRefusedWithTheNearestOne) {

@@ -20,13 +20,11 @@ void AddRulesOfCluster(CommandLine& line) {
   line.Excludes({"--gdb", "--core", "--world-log"}, {"--real-time"}, "it needs the simulator");
   line.Excludes({"--writable"}, {"--real-time"}, "real nodes change no file of the machine");
   line.Needs({"--shard"}, {"--runs", "--for", kTableOfFailures}, "a single run cannot be divided");
-  line.Needs({"--jobs", "--for"}, {kSeveralRuns, kTableOfFailures}, "the plan runs once")
-      .OnlyNote();
+  line.Needs({"--jobs", "--for"}, {kSeveralRuns, kTableOfFailures}, "the plan runs once");
   line.Needs({"--findings"}, {kSeveralRuns, kTableOfFailures},
-             "a single run saves nothing, but --trace writes its events")
-      .OnlyNote();
-  line.Excludes({"-v"}, {kSeveralRealRuns}, "they are only counted").OnlyNote();
-  line.Excludes({"-v"}, {"--format=json", "--format=junit"}, "it adds to the text").OnlyNote();
+             "a single run saves nothing, but --trace writes its events");
+  line.Excludes({"-v"}, {kSeveralRealRuns}, "they are only counted");
+  line.Excludes({"-v"}, {"--format=json", "--format=junit"}, "it adds to the text");
 }
 
 }  // namespace
@@ -50,7 +48,7 @@ void AddClusterRules(CommandLine& line) {
                   "that needs the findings that an unfixed build has, too");
   }
   if (is_for(kCheckClusters | kSweepCluster | kFuzzClusters))
-    line.Excludes({"--shrink-runs"}, {"--bisect"}, "a bisection shrinks nothing").OnlyNote();
+    line.Excludes({"--shrink-runs"}, {"--bisect"}, "a bisection shrinks nothing");
   line.OnlyFor(line.forms().all());
 }
 

@@ -119,11 +119,6 @@ CommandOption& CommandOption::OmitFromRerunCommand() {
   return *this;
 }
 
-CommandOption& CommandOption::Hidden() {
-  option_->group("");
-  return OmitFromRerunCommand();
-}
-
 CommandOption& CommandOption::Required() {
   option_->required();
   return *this;

@@ -104,8 +104,8 @@ struct OptionRule {
   unsigned forms = ~0U;
   bool is_note = false;
 
-  // The command goes on after a note that the option has no effect. This is for a released use that
-  // may be meant.
+  // The command goes on after a note that the option has no effect. This is only for what the
+  // commands that cmapsim prints or ships may contain.
   void OnlyNote() { is_note = true; }
 };
 // The term of an OptionRule for a program after `--`.
@@ -125,8 +125,6 @@ class CommandOption {
 
   // It does not change what the command finds, so CommandLine::Given leaves it out.
   CommandOption& OmitFromRerunCommand();
-  // Another name of an option, which the help does not show.
-  CommandOption& Hidden();
   CommandOption& Required();
   // Its value is a number from `least` to `most`.
   CommandOption& InRange(int64_t least, int64_t most);

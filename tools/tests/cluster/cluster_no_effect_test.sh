@@ -110,10 +110,11 @@ pair 2 '' --clause=resource.place/vip
 says 'the CIB has no such primitive'
 pair 2 '' --clause=program.exit/sbd
 says 'cannot be judged: the plan does not start that program'
-pair 0 '' --clause=daemon.crash/SIGSEGV/mian --other=/usr/sbin/corosync --jobs=3
+pair 0 '' --clause=daemon.crash/SIGSEGV/mian --other=/usr/sbin/corosync
 says 'daemon.crash/SIGSEGV/mian has matched no finding'
 says "--other has no effect without \`build: other\`"
-says '--jobs has no effect'
+pair 2 '' --jobs=3
+says '--jobs needs'
 pair 2 '' --shard=2/2
 says '--shard needs --runs'
 

@@ -40,8 +40,7 @@ void DeclareCheckRules(CommandLine& line) {
   DeclareTargetRules(line);
   line.OnlyFor(kCheckInTest);
   line.Excludes({"--findings", "--json", "--junit", "--shard"}, {kInBazelTest},
-                "Bazel chooses the shard, and where the results go")
-      .OnlyNote();
+                "Bazel chooses the shard, and where the results go");
 }
 
 void DeclareFuzzRules(CommandLine& line) {
@@ -77,8 +76,7 @@ void DeclareRunRules(CommandLine& line) {
                 {kWithTestProgram},
                 "it is for a single run; call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   line.Excludes({"--call-limit", "--cpu-limit", "--real-limit", "--output-limit", "--strict"},
-                {kWithTestProgram}, "it is for a single run")
-      .OnlyNote();
+                {kWithTestProgram}, "it is for a single run");
 }
 
 void DeclareServeRules(CommandLine& line) {

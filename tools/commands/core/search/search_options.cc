@@ -106,7 +106,6 @@ constexpr OptionRow kOptionRows[] = {
                       "Cases for each target (default: 10000 simulated, 750 live, and up to a "
                       "fifth more where evidence is missing; 500 clusters, or 220 without udpu)")
            .InRange(1, kMostRuns);
-       line.AddOption("--runs", "N", o.runs, "").InRange(1, kMostRuns).Hidden();
      }},
     {kFuzzers,
      [](CommandLine& line, SearchOptions& o) {
@@ -121,10 +120,6 @@ constexpr OptionRow kOptionRows[] = {
                       "moment of the steps, the DC and the random numbers vary. In a table: the "
                       "runs of each row that may race (default: 100 more in all)")
            .InRange(1, kMostRuns);
-     }},
-    {kFuzzers | kRunCluster,
-     [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--cases", "N", o.runs, "").InRange(1, kMostRuns).Hidden();
      }},
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {
@@ -162,8 +157,8 @@ constexpr OptionRow kOptionRows[] = {
      }},
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddChoice("--format", {"text", "table", "json", "junit"}, o.format,
-                      "Format of the results (default: text; table is the same)")
+       line.AddChoice("--format", {"text", "json", "junit"}, o.format,
+                      "Format of the results (default: text)")
            .OmitFromRerunCommand();
        line.AddOption("--json", takes::kFile, o.json, "Also write the results there, as JSON")
            .OmitFromRerunCommand();

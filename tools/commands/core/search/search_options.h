@@ -54,7 +54,7 @@ struct SearchOptions {
   std::string junit = {};
   std::string findings = "cmapsim-findings";
 
-  [[nodiscard]] bool prints_text() const { return format == "text" || format == "table"; }
+  [[nodiscard]] bool prints_text() const { return format == "text"; }
   // Some facts take time, and only JSON and JUnit have them.
   [[nodiscard]] bool wants_records() const {
     return !prints_text() || !json.empty() || !junit.empty();
