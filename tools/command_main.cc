@@ -129,14 +129,17 @@ int Main(int argc, char** argv, AddCommandsFn add_commands) {
   // Refuse an unknown command here, because CLI11 would say only that a command is required.
   if (!word.starts_with("-") && FindCommand(commands, word) == nullptr)
     return RefuseCommand(commands, word);
+  const auto remove_old_results = [&] {
+    if (const Command* const command = FindCommand(commands, word))
+      RemoveOldResults(*command->line);
+  };
   const auto refuse = [&](const std::string& problem) {
-    RemoveOldResults(arguments);
+    remove_old_results();
     return RefuseWithHelpHint(problem);
   };
-  for (const Command& command : commands)
-    command.line->BeforeFailure([&] { RemoveOldResults(arguments); });
+  for (const Command& command : commands) command.line->BeforeFailure(remove_old_results);
   if (const auto status = line.Parse(argc, argv, refuse)) return StatusAfterOutput(*status);
-  RemoveOldResults(arguments);
+  remove_old_results();
   for (const Command& command : commands) {
     if (command.line->parsed()) return ExitStatusOf(StatusAfterOutput(command.run()));
   }

@@ -274,6 +274,18 @@ std::vector<GivenOption> CommandLine::Given() const {
   return given;
 }
 
+std::vector<GivenOption> CommandLine::Typed() const {
+  std::vector<GivenOption> typed;
+  for (const CommandOption& one : options_) {
+    const std::string name = one.option_->get_positional() ? "" : one.option_->get_name();
+    for (const std::string& value : one.option_->results()) typed.push_back({name, value});
+  }
+  for (const std::string& word : app_->remaining()) typed.push_back({"", word});
+  if (program_ == nullptr) return typed;
+  for (const std::string& word : *program_) typed.push_back({"", word});
+  return typed;
+}
+
 void CommandLine::HideOtherForms(bool of_clusters) {
   of_clusters = of_clusters && forms_.with_cluster != 0;
   const unsigned shown = of_clusters ? forms_.with_cluster : forms_.usual | forms_.with_program;
@@ -477,11 +489,13 @@ std::optional<int> CommandLine::Parse(
     if (argc >= 2 && subcommand->name() == argv[1]) named = subcommand.get();
   }
   named->AddValueToLoneOption(words);
+  // The other words are parsed even then, so that Typed has them.
+  std::string empty_option;
   std::vector<const char*> pointers;
   for (const std::string& word : words) {
-    pointers.push_back(word.c_str());
     const std::string problem = DescribeEmptyOption(*named->app_, word);
-    if (!problem.empty()) return refuse(problem);
+    if (problem.empty()) pointers.push_back(word.c_str());
+    if (empty_option.empty()) empty_option = problem;
   }
   try {
     app_->parse(static_cast<int>(pointers.size()), pointers.data());
@@ -494,8 +508,9 @@ std::optional<int> CommandLine::Parse(
     return 0;
   } catch (const CLI::ExtrasError&) {
     named->HideOtherForms(named->has_cluster_);
-    return refuse(DescribeUnexpected(*named->app_));
+    return refuse(empty_option.empty() ? DescribeUnexpected(*named->app_) : empty_option);
   } catch (const CLI::ParseError& e) {
+    if (!empty_option.empty()) return refuse(empty_option);
     // If an unknown option stands in place of the subcommand, name that option in the message.
     const bool unknown = argc > 1 && argv[1][0] == '-' && !app_->remaining().empty();
     return refuse(unknown ? DescribeUnexpected(*app_) : e.what());
@@ -507,7 +522,7 @@ std::optional<int> CommandLine::Parse(
     plan->run_callback();
   }
   for (const std::string& problem :
-       {DescribeEmptyArgument(*named->app_), named->DescribeOtherForm()}) {
+       {empty_option, DescribeEmptyArgument(*named->app_), named->DescribeOtherForm()}) {
     if (!problem.empty()) return refuse(problem);
   }
   const auto usable = named->CheckParsedOptions();

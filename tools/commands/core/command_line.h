@@ -194,6 +194,10 @@ class CommandLine {
   // The options that repeat the command, with the present values of their variables.
   [[nodiscard]] std::vector<GivenOption> Given() const;
 
+  // After Parse, even one that has failed: each value on the command line, with the name of its
+  // option. Arguments, unknown words and the words of a program have no name.
+  [[nodiscard]] std::vector<GivenOption> Typed() const;
+
   // Rules for the forms of OnlyFor. Their texts must outlive the line. Parse checks the rules that
   // name no fact, in this order.
   OptionRule& Needs(OptionRule::Terms options, OptionRule::Terms one_of, std::string_view reason);
