@@ -22,17 +22,6 @@ compile own_mutator clang -fsanitize=fuzzer fixtures/fuzz/values.c -x c <(echo '
 void LLVMFuzzerCustomMutator(void) { _exit(42); }') -x none
 ends 42 "$work/own_mutator" -runs=10
 
-test_case "a target that was linked with release 0.13 hides libFuzzer, whose thread is still no client's"
-compile earlier clang -fsanitize=fuzzer,address -Wl,--exclude-libs=libclang_rt.fuzzer-x86_64.a -x c <(echo '#include <cmapsim/fuzz.h>
-void cmapsim_fuzz_input_1(const uint8_t*, size_t, const struct cmapsim_fuzz_target*);
-static void run(void) {}
-int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
-  static const struct cmapsim_fuzz_target target = {.run = run};
-  cmapsim_fuzz_input_1(data, size, &target);
-  return 0;
-}') -x none
-fuzz 0 earlier 10
-
 test_case 'the fuzzer finds the operands of comparisons'
 for defect in number command; do DEFECT=$defect fuzz 77 values 300000; done
 

@@ -45,7 +45,7 @@ bool HasSanitizerThread() {
 
 }  // namespace
 
-void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer, bool has_main) {
+void DetectEngine(std::span<char*> arguments, bool has_main) {
   const auto end = std::ranges::find_if(arguments, [has_main](std::string_view word) {
     return word == "-ignore_remaining_args=1" || (has_main && word == "--");
   });
@@ -73,7 +73,7 @@ void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer, bool has_
   engine.afl_counters = &__afl_area_ptr;
   engine.is_under_afl = &__afl_area_ptr != nullptr && std::getenv("__AFL_SHM_ID") != nullptr;
   engine.is_libfuzzer = &LLVMFuzzerRunDriver != nullptr && &__afl_area_ptr == nullptr;
-  if (rss_mib > 0 && (engine.is_libfuzzer || may_hide_libfuzzer)) ++engine.threads;
+  if (rss_mib > 0 && engine.is_libfuzzer) ++engine.threads;
   if (!engine.is_libfuzzer) return;
   constexpr std::string_view kOtherWork[] = {"-merge=",
                                              "-merge_inner=",

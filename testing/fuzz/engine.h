@@ -42,9 +42,8 @@ struct Engine {
   size_t threads = 0;                // how many threads the engine and the sanitizer start
 };
 
-// A program that was linked with release 0.13 does not show whether it has libFuzzer. If the
-// client has a main, the arguments behind -- are its own.
-void DetectEngine(std::span<char*> arguments, bool may_hide_libfuzzer, bool has_main);
+// If the client has a main, the arguments behind -- are its own.
+void DetectEngine(std::span<char*> arguments, bool has_main);
 [[nodiscard]] const Engine& TheEngine();
 
 }  // namespace fuzz

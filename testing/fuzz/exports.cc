@@ -96,11 +96,11 @@ void RegisterVerdictAtExit() {
            " does not see what the simulated calls do, and is not supported; "
            "expected -fsanitize=address,undefined, or no sanitizer");
   }
-  const auto has_this_release = [](const LoadedFile& file) {
-    return file.Imports().contains("cmapsim_fuzz_input_2");
+  DetectEngine({argv, static_cast<size_t>(argc)}, IsProgramWithMain());
+  g_on_internal_error = [](const char* message) {
+    SetClient(Caller::kHarness);
+    Refuse(message);
   };
-  DetectEngine({argv, static_cast<size_t>(argc)}, std::ranges::none_of(files, has_this_release),
-               IsProgramWithMain());
   GuardOwnResources();
   RecordStartOfProcess({argv, static_cast<size_t>(argc)});
   RecordCommandOfFuzzer({argv, static_cast<size_t>(argc)});
