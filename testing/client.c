@@ -5,6 +5,7 @@
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <signal.h>
 #include <spawn.h>
@@ -31,17 +32,18 @@ static bool g_has_skip;    /* likewise */
 
 static int is_program(const char* path) { return access(path, X_OK) == 0; }
 
-/* Finds DIRECTORY/cmapsim/tools/cmapsim: there Bazel puts the command among a test's runfiles. As a
- * module cmapsim has another name: one in Bazel 8, two in Bazel 7, and one in its own workspace. */
+/* Finds the command among a test's runfiles. Its path there depends on the name of cmapsim's
+ * repository, so a rule writes it into a file (tools/bazel/for_user.bzl). */
 static int find_in_runfiles(const char* directory, const char* behind, char* path, size_t size) {
-  static const char* const names[] = {"cmapsim", "cmapsim+", "cmapsim~", "cmapsim~override",
-                                      "_main"};
   if (directory == NULL || directory[0] == '\0') return 0;
-  for (size_t i = 0; i < sizeof names / sizeof *names; ++i) {
-    const int length = snprintf(path, size, "%s%s/%s/tools/cmapsim", directory, behind, names[i]);
-    if (length > 0 && (size_t)length < size && is_program(path)) return 1;
-  }
-  return 0;
+  snprintf(path, size, "%s%s/cmapsim.path", directory, behind);
+  const int fd = open(path, O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return 0;
+  char place[NAME_MAX + sizeof "/tools/cmapsim"] = "";
+  const ssize_t got = read(fd, place, sizeof place - 1);
+  close(fd);
+  const int length = snprintf(path, size, "%s%s/%s", directory, behind, place);
+  return got > 0 && length > 0 && (size_t)length < size && is_program(path);
 }
 
 static const char* find_command(const char* self, char* path, size_t size) {
@@ -205,21 +207,19 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
     const bool is_under_command = getenv("CMAPSIM_TESTS") != NULL;
     if (is_under_command) refuse_death_test(argc, argv);
     if (cmapsim_is_in_world()) leave_world();
-    if (is_under_command) {
-      fprintf(stderr,
-              "cmapsim: the command cmapsim does not fit libcmapsim_test: "
-              "expected " CMAPSIM_HOST_SYMBOL "; install both from one package\n");
-      _exit(2);
-    }
-    reexec_under_cmapsim(argc, argv);
+    if (!is_under_command) reexec_under_cmapsim(argc, argv);
+  }
+  if (g_host == NULL || g_host->version != CMAPSIM_HOST_VERSION) {
+    fputs(
+        "cmapsim: the command cmapsim does not fit the libcmapsim_test in this program; link the "
+        "program again, with the library that was installed with the command\n",
+        stderr);
+    _exit(2);
   }
   pass_environment_to_parent();
   g_program.argv = argv;
-  if (g_host->size > offsetof(struct cmapsim_host, prepare_sanitizers))
-    g_host->prepare_sanitizers(&g_program);
-  if (&cmapsim_has_properties != NULL &&
-      g_host->size > offsetof(struct cmapsim_host, prepare_cases))
-    g_host->prepare_cases(argv);
+  g_host->prepare_sanitizers(&g_program);
+  if (&cmapsim_has_properties != NULL) g_host->prepare_cases(argv);
   /* Keeps the section through --gc-sections. */
   __asm__ volatile("" : : "r"(g_mark));
 }
@@ -234,8 +234,7 @@ bool gmock_verify(void* mock) __asm__("_ZN7testing4Mock26VerifyAndClearExpectati
     __attribute__((weak));
 
 static bool can_verify_mocks(void) {
-  return gmock_verify != NULL && gtest_is_skipped != NULL &&
-         g_host->size > offsetof(struct cmapsim_host, call_with_mocks);
+  return gmock_verify != NULL && gtest_is_skipped != NULL;
 }
 
 struct call {
@@ -282,10 +281,10 @@ const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* co
 
 void cmapsim_on_wrong_use(void (*handler)(const char* message)) { g_on_wrong_use = handler; }
 
-/* The host, for a function that works only in a body. An older host aborts by itself. */
+/* The host, for a function that works only in a body. */
 static const struct cmapsim_host* host_requiring_body(const char* function) {
   static char message[512];
-  if (g_host->size <= offsetof(struct cmapsim_host, in_body) || g_host->in_body()) return g_host;
+  if (g_host->in_body()) return g_host;
   snprintf(message, sizeof message,
            "%s works only in a test's body; expected CMAPSIM_TEST for TEST, CMAPSIM_TEST_F for "
            "TEST_F, CMAPSIM_TEST_P for TEST_P, CMAPSIM_START_TEST for START_TEST, "
@@ -334,80 +333,54 @@ void cmapsim_use_plan(const char* plan) { host_requiring_body(__func__)->use_pla
 const char* cmapsim_trace(void) { return host_requiring_body(__func__)->trace(); }
 void cmapsim_allow_leaks(void) { host_requiring_body(__func__)->allow_leaks(); }
 
-/* Ends the program if the host is too old to have the entry at this offset. */
-static void require_host_entry(size_t offset, const char* function) {
-  if (g_host->size > offset) return;
-  fprintf(stderr,
-          "cmapsim: the command cmapsim is older than libcmapsim_test, and lacks %s; install both "
-          "from one package\n",
-          function);
-  _exit(2);
-}
-
 enum cmapsim_service_state cmapsim_state(void) {
-  require_host_entry(offsetof(struct cmapsim_host, state), __func__);
   return host_requiring_body(__func__)->state();
 }
 const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index) {
-  require_host_entry(offsetof(struct cmapsim_host, fair_fault), __func__);
   return g_host->fair_fault(index);
 }
 const struct cmapsim_result* cmapsim_run_case(const char* name, void (*body)(void* context),
                                               void* context) {
-  require_host_entry(offsetof(struct cmapsim_host, run_case), __func__);
   return run_with(g_host->run_case, name, body, context);
 }
 void cmapsim_inject_now(const char* fault) {
-  require_host_entry(offsetof(struct cmapsim_host, inject_now), __func__);
   host_requiring_body(__func__)->inject_now(fault);
 }
 void cmapsim_allow_unreached_faults(void) {
-  require_host_entry(offsetof(struct cmapsim_host, allow_unreached_faults), __func__);
   host_requiring_body(__func__)->allow_unreached_faults();
 }
 void cmapsim_end(void) {
-  require_host_entry(offsetof(struct cmapsim_host, end), __func__);
   host_requiring_body(__func__)->end();
   __builtin_unreachable();
 }
 void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size) {
-  require_host_entry(offsetof(struct cmapsim_host, note), __func__);
   host_requiring_body(__func__)->note(topic, text, size);
 }
 const char* cmapsim_noted(enum cmapsim_topic topic, size_t* size) {
-  *size = 0; /* an older host has taken no note */
-  return g_host->size > offsetof(struct cmapsim_host, noted) ? g_host->noted(topic, size) : "";
+  return g_host->noted(topic, size);
 }
 void cmapsim_fail_call(const char* function, const char* key, int64_t nth, int error) {
-  require_host_entry(offsetof(struct cmapsim_host, fail_call), __func__);
   host_requiring_body(__func__)->fail_call(function, key, nth, error);
 }
 void cmapsim_delay_call(const char* function, const char* key, int64_t nth, int64_t delay_ns) {
-  require_host_entry(offsetof(struct cmapsim_host, delay_call), __func__);
   host_requiring_body(__func__)->delay_call(function, key, nth, delay_ns);
 }
 void cmapsim_signal_call(const char* function, const char* key, int64_t nth, int signal) {
-  require_host_entry(offsetof(struct cmapsim_host, signal_call), __func__);
   host_requiring_body(__func__)->signal_call(function, key, nth, signal);
 }
 const void* cmapsim_get_as(const char* key, const char* type, size_t* size) {
-  require_host_entry(offsetof(struct cmapsim_host, get_as), __func__);
   return host_requiring_body(__func__)->get_as(key, type, size);
 }
 void cmapsim_reload(const struct cmapsim_setting* settings, size_t count) {
-  require_host_entry(offsetof(struct cmapsim_host, reload), __func__);
   host_requiring_body(__func__)->reload(settings, count);
 }
 void cmapsim_join_node(uint32_t node, const char* address) {
-  require_host_entry(offsetof(struct cmapsim_host, join_node), __func__);
   host_requiring_body(__func__)->join_node(node, address);
 }
 void cmapsim_leave_node(uint32_t node) {
-  require_host_entry(offsetof(struct cmapsim_host, leave_node), __func__);
   host_requiring_body(__func__)->leave_node(node);
 }
 int cmapsim_is_real_corosync(void) {
-  require_host_entry(offsetof(struct cmapsim_host, is_real_corosync), __func__);
   return g_host->is_real_corosync();
 }
 

@@ -35,12 +35,17 @@ g++ -DOWN_NAME -Itesting/include testing/frameworks/late_gtest.cc "$library" -o 
 says 0 own_name
 
 test_case "newer versions of Bazel give cmapsim's directory another name"
-for name in cmapsim+ cmapsim~ _main; do
+for name in cmapsim+ +local_repository+other; do
   runfiles=$TEST_TMPDIR/runfiles_$name
   mkdir -p "$runfiles/$name/tools"
   ln -s "$PWD/tools/cmapsim" "$runfiles/$name/tools/cmapsim"
+  printf %s "$name/tools/cmapsim" >"$runfiles/cmapsim.path"
   RUNFILES_DIR=$runfiles TEST_SRCDIR='' says 1 plain '= finished'
 done
+
+test_case 'a program with the library of another release must be linked again'
+echo 'const unsigned long cmapsim_host_1 = 1;' | gcc -shared -fPIC -x c - -o "$work/other.so" || exit 1
+LD_PRELOAD=$work/other.so says 2 plain 'link the program again'
 
 test_case 'behind a wrapper, as libtool makes one, a test program runs as it does alone'
 script() { printf '#!/bin/sh\n%s\n' "$2" >"$TEST_TMPDIR/$1" && chmod +x "$TEST_TMPDIR/$1"; } # NAME CODE

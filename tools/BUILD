@@ -30,6 +30,7 @@ cc_binary(
         "//sim/cluster:first_process",
         "//testing/unit:libcmapsim_cases.so",
         "//testing/unit:libcmapsim_tests.so",
+        "//tools/bazel:command_path",
     ],
     deps = [
         ":command_main",

@@ -76,17 +76,11 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
   return &Result().view();
 }
 
-// The body from which the caller was called. Aborts if there is none.
-Body& CurrentBodyOrAbort(const char* function_name) {
-  Body* const body = Body::Current();
-  if (body != nullptr) return *body;
-  std::fprintf(stderr, "cmapsim: %s: this works only in a test's body; call it from there\n",
-               function_name);
-  std::abort();
-}
+// testing/client.c has checked that a body runs.
+Body& RunningBody() { return *Body::Current(); }
 
 void SetValue(const char* key, const char* value) {
-  Body& body = CurrentBodyOrAbort("cmapsim_set");
+  Body& body = RunningBody();
   const EngineScope harness;
   const auto parsed = ValueOfText(key, value);
   if (!parsed) {
@@ -98,7 +92,7 @@ void SetValue(const char* key, const char* value) {
 }
 
 void SetString(const char* key, const char* text) {
-  Body& body = CurrentBodyOrAbort("cmapsim_set_string");
+  Body& body = RunningBody();
   const EngineScope harness;
   const Value value = Value::String(text);
   body.ChangeKey("cmapsim_set_string", key, &value);
@@ -113,7 +107,7 @@ T ValueOrFail(const char* function_name, ErrorOr<T> result) {
 
 const void* GetAs(const char* key, const char* type, size_t* size) {
   static auto* const answer = new Value;
-  Body& body = CurrentBodyOrAbort("cmapsim_get_as");
+  Body& body = RunningBody();
   const EngineScope harness;
   const char* const text = body.Get(key);
   const std::string expected = std::string("; expected a value of type ") + type;
@@ -127,33 +121,33 @@ const void* GetAs(const char* key, const char* type, size_t* size) {
 }
 
 void InjectText(const char* name, const char* text, int64_t nth, bool at_once) {
-  Body& body = CurrentBodyOrAbort(name);
+  Body& body = RunningBody();
   const EngineScope harness;
   body.Inject(name, ValueOrFail(name, FaultOfText(text, nth)), at_once);
 }
 
 void InjectIntoCall(const char* name, FaultKind kind, const char* function, const char* key,
                     int64_t nth, int64_t value) {
-  Body& body = CurrentBodyOrAbort(name);
+  Body& body = RunningBody();
   const EngineScope harness;
   body.Inject(name, ValueOrFail(name, FaultOfCall(kind, function, key, nth, value)));
 }
 
 void ReloadSettings(const cmapsim_setting* settings, size_t count) {
   const char* const name = "cmapsim_reload";
-  Body& body = CurrentBodyOrAbort(name);
+  Body& body = RunningBody();
   const EngineScope harness;
   body.ChangeCluster(name, ValueOrFail(name, ReloadStep({settings, count})));
 }
 
 void SetMember(const char* name, uint32_t node, bool joins, const char* address) {
-  Body& body = CurrentBodyOrAbort(name);
+  Body& body = RunningBody();
   const EngineScope harness;
   body.ChangeCluster(name, ValueOrFail(name, MemberStep(node, joins, address)));
 }
 
 void LoadPlan(const char* path) {
-  Body& body = CurrentBodyOrAbort("cmapsim_load_plan");
+  Body& body = RunningBody();
   const EngineScope harness;
   std::string text;
   const int fd = Real().openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
@@ -178,7 +172,7 @@ const char* NoteOfLastTest(cmapsim_topic topic, size_t* size) {
 }
 
 [[noreturn]] void Fail(const char* file, int line, const char* message) {
-  CurrentBodyOrAbort("cmapsim_fail").Fail(file, line, message);
+  RunningBody().Fail(file, line, message);
 }
 
 }  // namespace
@@ -188,56 +182,43 @@ const char* NoteOfLastTest(cmapsim_topic topic, size_t* size) {
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): the table's names are C's
 
 extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_host_1 = {
-    .size = sizeof(cmapsim_host),
+    .version = CMAPSIM_HOST_VERSION,
     .run = &Run<&RunBody>,
     .fail = &Fail,
-    .report =
-        [](cmapsim_kind kind, const char* file, int line, const char* message) {
-          CurrentBodyOrAbort("cmapsim_report").Report(kind, file, line, message);
-        },
+    .report = [](cmapsim_kind kind, const char* file, int line,
+                 const char* message) { RunningBody().Report(kind, file, line, message); },
     .set = &SetValue,
     .set_string = &SetString,
-    .delete_key =
-        [](const char* key) {
-          CurrentBodyOrAbort("cmapsim_delete").ChangeKey("cmapsim_delete", key, nullptr);
-        },
-    .get = [](const char* key) { return CurrentBodyOrAbort("cmapsim_get").Get(key); },
-    .kill = [] { CurrentBodyOrAbort("cmapsim_kill").ControlService(ServiceAction::kKill); },
-    .start = [] { CurrentBodyOrAbort("cmapsim_start").ControlService(ServiceAction::kStart); },
-    .stop = [] { CurrentBodyOrAbort("cmapsim_stop").ControlService(ServiceAction::kStop); },
-    .continue_service =
-        [] { CurrentBodyOrAbort("cmapsim_continue").ControlService(ServiceAction::kContinue); },
+    .delete_key = [](const char* key) { RunningBody().ChangeKey("cmapsim_delete", key, nullptr); },
+    .get = [](const char* key) { return RunningBody().Get(key); },
+    .kill = [] { RunningBody().ControlService(ServiceAction::kKill); },
+    .start = [] { RunningBody().ControlService(ServiceAction::kStart); },
+    .stop = [] { RunningBody().ControlService(ServiceAction::kStop); },
+    .continue_service = [] { RunningBody().ControlService(ServiceAction::kContinue); },
     .inject = [](const char* fault,
                  int64_t nth) { InjectText("cmapsim_inject", fault, nth, /*at_once=*/false); },
-    .now = [] { return CurrentBodyOrAbort("cmapsim_now").Now(); },
-    .advance =
-        [](int64_t duration_ns) { CurrentBodyOrAbort("cmapsim_advance").Advance(duration_ns); },
-    .after =
-        [](int64_t delay_ns, void (*function)(void* context), void* context) {
-          CurrentBodyOrAbort("cmapsim_after").After(delay_ns, function, context);
-        },
+    .now = [] { return RunningBody().Now(); },
+    .advance = [](int64_t duration_ns) { RunningBody().Advance(duration_ns); },
+    .after = [](int64_t delay_ns, void (*function)(void* context),
+                void* context) { RunningBody().After(delay_ns, function, context); },
     .load_plan = &LoadPlan,
-    .use_plan =
-        [](const char* plan) {
-          CurrentBodyOrAbort("cmapsim_use_plan").UsePlan("cmapsim_use_plan", plan, "plan");
-        },
-    .trace = [] { return CurrentBodyOrAbort("cmapsim_trace").TraceText(); },
-    .allow_leaks = [] { CurrentBodyOrAbort("cmapsim_allow_leaks").AllowLeaks(); },
+    .use_plan = [](const char* plan) { RunningBody().UsePlan("cmapsim_use_plan", plan, "plan"); },
+    .trace = [] { return RunningBody().TraceText(); },
+    .allow_leaks = [] { RunningBody().AllowLeaks(); },
     .in_body = [] { return Body::Current() != nullptr ? 1 : 0; },
-    .state = [] { return CurrentBodyOrAbort("cmapsim_state").State(); },
+    .state = [] { return RunningBody().State(); },
     .fair_fault = &GeneratedFault,
-    .end = [] { CurrentBodyOrAbort("cmapsim_end").Finish(); },
+    .end = [] { RunningBody().Finish(); },
     .note =
         [](cmapsim_topic topic, const char* text, size_t size) {
-          CurrentBodyOrAbort("cmapsim_note").Note(topic, {text, size});
+          RunningBody().Note(topic, {text, size});
         },
     .noted = &NoteOfLastTest,
     .inject_now =
         [](const char* fault) { InjectText("cmapsim_inject_now", fault, 1, /*at_once=*/true); },
     .find_mocks = &FindMocks,
     .call_with_mocks = &CallWithMocks,
-    .allow_unreached_faults =
-        [] { CurrentBodyOrAbort("cmapsim_allow_unreached_faults").AllowUnreachedFaults(); },
+    .allow_unreached_faults = [] { RunningBody().AllowUnreachedFaults(); },
     .prepare_sanitizers = &PrepareSanitizers,
     .fail_call =
         [](const char* function, const char* key, int64_t nth, int error) {

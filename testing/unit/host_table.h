@@ -2,9 +2,8 @@
  *
  *   const struct cmapsim_host *host = dlsym(RTLD_DEFAULT, CMAPSIM_HOST_SYMBOL);
  *
- * The library is linked statically and can be older than the host that is preloaded. So entries
- * are only added, at the end, and never changed. An incompatible change gets another symbol. Each
- * entry is the function of the same name in cmapsim/test.h. */
+ * The library is linked statically, so it may be of another release than the host, and then refuses
+ * to run. Each entry is the function of the same name in cmapsim/test.h. */
 #ifndef SIM_TESTING_HOST_TABLE_H
 #define SIM_TESTING_HOST_TABLE_H
 
@@ -13,6 +12,8 @@
 #include "testing/include/cmapsim/test.h"
 
 #define CMAPSIM_HOST_SYMBOL "cmapsim_host_1"
+/* The last release that has changed the structs below, or those of cmapsim/test.h: 0.16.0. */
+#define CMAPSIM_HOST_VERSION 1600
 
 /* NOLINTBEGIN(modernize-redundant-void-arg): (void) has a meaning in C */
 /* What only code in the test program can reach. A sanitizer's function is null without it. */
@@ -29,7 +30,7 @@ struct cmapsim_program {
 };
 
 struct cmapsim_host {
-  size_t size; /* of this struct, as the host has it */
+  size_t version; /* CMAPSIM_HOST_VERSION */
   const struct cmapsim_result* (*run)(const char* name, void (*body)(void* context), void* context);
   void (*fail)(const char* file, int line, const char* message); /* does not return */
   void (*report)(enum cmapsim_kind kind, const char* file, int line, const char* message);

@@ -1,6 +1,7 @@
 # This directory has the rules of cmapsim's own build, and those that find the system's libraries.
 
 load("@rules_cc//cc:defs.bzl", "cc_library")
+load("//tools/bazel:for_user.bzl", "command_path")
 load("//tools/bazel:precompiled.bzl", "precompiled_header")
 
 exports_files([
@@ -10,6 +11,11 @@ exports_files([
     "standard.h",
     "system.BUILD",
 ])
+
+command_path(
+    name = "command_path",
+    visibility = ["//tools:__pkg__"],
+)
 
 # --- The standard library's headers, precompiled: precompiled.bzl uses them ---
 

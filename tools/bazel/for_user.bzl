@@ -90,6 +90,16 @@ def _variables_of(ctx):
         for name, value in ctx.attr.env.items()
     }
 
+def _command_path(ctx):
+    file = ctx.actions.declare_file(ctx.label.name)
+    ctx.actions.write(file, (ctx.label.workspace_name or ctx.workspace_name) + "/tools/cmapsim")
+    return [DefaultInfo(runfiles = ctx.runfiles(root_symlinks = {"cmapsim.path": file}))]
+
+command_path = rule(
+    implementation = _command_path,
+    doc = "Tells test programs where the command is among their runfiles: see testing/client.c.",
+)
+
 def quoted(text):
     return "'" + text.replace("'", "'\\''") + "'"
 

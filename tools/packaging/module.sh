@@ -98,15 +98,21 @@ for program in lib/cmapsim/tools/*; do
 done
 package tools <<'END'
 load("@rules_shell//shell:sh_binary.bzl", "sh_binary")
+load("//tools/bazel:for_user.bzl", "command_path")
 
 package(default_visibility = ["//visibility:public"])
 
 exports_files(["cmap_test.sh", "for_user.sh"])
 
+command_path(name = "command_path")
+
 [sh_binary(
     name = launcher[:-len(".sh")],
     srcs = [launcher],
-    data = ["//:files"],
+    data = [
+        ":command_path",
+        "//:files",
+    ],
 ) for launcher in glob(["*.sh"], exclude = ["for_user.sh"])]
 END
 
