@@ -9,6 +9,7 @@
 #include "conformance/programs/report/program_results.h"
 #include "conformance/programs/report/search_fields.h"
 #include "conformance/report/junit.h"
+#include "sim/core/files/encoding.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 
@@ -46,8 +47,6 @@ void ReadSearch(const nlohmann::json& json, const std::string& place, RecordedSe
 
 // What stands where the parser stopped.
 std::string WhyNoJson(std::string_view text, size_t stop) {
-  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
-    return "it is UTF-16, not UTF-8";
   if (text.find_first_not_of(" \t\r\n") == text.npos) return "it is empty";
   if (stop >= text.size()) return "it is cut off there";
   std::string_view line = text.substr(stop == 0 ? 0 : text.rfind('\n', stop - 1) + 1);
@@ -57,13 +56,17 @@ std::string WhyNoJson(std::string_view text, size_t stop) {
 
 }  // namespace
 
-ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path, ResultKinds kinds) {
+ErrorOr<ResultFile> ReadResults(std::string_view bytes, const std::string& path,
+                                ResultKinds kinds) {
   ResultFile file = {path};
   const auto refused = [&file](const std::string& why) {
     const char* const writer = file.searches.empty() ? "check --format=json --output=PATH"
                                                      : "sweep --json=PATH -- PROGRAM";
     return Error(file.path + why + "; expected what `cmapsim " + writer + "` writes");
   };
+  const auto decoded = DecodeText(bytes);
+  if (!decoded) return Error(path + ": " + decoded.error());
+  const std::string_view text = *decoded;
   try {
     const nlohmann::json json = nlohmann::json::parse(text);
     if (!json.is_array()) return refused(": it is no list of targets");

@@ -44,7 +44,7 @@ struct ResultFile {
 enum class ResultKinds : uint8_t { kAll, kOnlyTargets };
 // Parses the text of a result file. The error names the file, and the line that is not valid JSON
 // or the field that is missing or has the wrong type.
-[[nodiscard]] ErrorOr<ResultFile> ReadResults(std::string_view text, const std::string& path,
+[[nodiscard]] ErrorOr<ResultFile> ReadResults(std::string_view bytes, const std::string& path,
                                               ResultKinds kinds = ResultKinds::kAll);
 
 }  // namespace compare

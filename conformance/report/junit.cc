@@ -7,29 +7,20 @@
 #include <vector>
 
 #include "conformance/targets/replay_command.h"
+#include "sim/core/files/encoding.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {
 inline namespace report {
 namespace {
 
-// Returns the length of the UTF-8 sequence at the beginning of `text`. 0: XML 1.0 does not allow
-// it.
+// Returns the size of the first character of `text`. 0: XML 1.0 does not allow it.
 size_t CharacterSize(std::string_view text) {
-  const auto byte = [text](size_t i) { return static_cast<unsigned char>(text[i]); };
-  const unsigned char first = byte(0);
-  if (first < 0x80) return first >= 0x20 || first == '\t' || first == '\n' || first == '\r' ? 1 : 0;
-  const size_t size = first >= 0xF0 ? 4 : first >= 0xE0 ? 3 : 2;
-  if (first < 0xC2 || first > 0xF4 || text.size() < size) return 0;
-  uint32_t code = first & (0xFFU >> (size + 1));
-  for (size_t i = 1; i < size; ++i) {
-    if ((byte(i) & 0xC0U) != 0x80U) return 0;
-    code = code << 6U | (byte(i) & 0x3FU);
-  }
-  constexpr uint32_t kSmallest[] = {0, 0, 0x80, 0x800, 0x10000};
-  const bool surrogate = code >= 0xD800 && code <= 0xDFFF;
-  const bool no_character = code == 0xFFFE || code == 0xFFFF || code > 0x10FFFF;
-  return code < kSmallest[size] || surrogate || no_character ? 0 : size;
+  const auto character = FirstCharacterOf(text);
+  if (!character) return 0;
+  const char32_t code = character->code;
+  const bool is_control = code < ' ' && code != '\t' && code != '\n' && code != '\r';
+  return is_control || code == 0xFFFE || code == 0xFFFF ? 0 : character->size;
 }
 
 // An XML parser replaces tabs and line ends by spaces if they are not escaped in an attribute.

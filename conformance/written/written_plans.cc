@@ -69,7 +69,7 @@ const WrittenPlan* FindWrittenPlan(std::string_view path) {
 }
 
 ErrorOr<std::string> ReadPlanFile(const std::string& path) {
-  auto text = ReadFile(path);
+  auto text = ReadTextFile(path);
   if (text || access(path.c_str(), F_OK) == 0) return text;
   if (const WrittenPlan* plan = FindWrittenPlan(path)) return std::string(plan->text);
   return text;

@@ -10,6 +10,7 @@
 #include <sstream>
 #include <utility>
 
+#include "sim/core/files/encoding.h"
 #include "sim/core/text.h"
 #include "sim/core/typed_text.h"
 
@@ -39,25 +40,13 @@ bool HasHighByteEscape(std::string_view source, size_t at) {
   return false;
 }
 
-// The place of the first byte that is not UTF-8, or npos.
-size_t FindInvalidUtf8Byte(std::string_view text) {
-  for (size_t i = 0; i < text.size();) {
-    const auto first = static_cast<uint8_t>(text[i]);
-    if (first >= 0x80 && (first < 0xc2 || first > 0xf4)) return i;
-    const size_t size = first < 0x80 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4;
-    for (size_t k = 1; k < size; ++k) {
-      if (i + k >= text.size() || (static_cast<uint8_t>(text[i + k]) & 0xc0) != 0x80) return i;
-    }
-    i += size;
-  }
-  return text.npos;
-}
-
 // Refuses a scalar that would be read, but as another text than its author sees.
 void RefuseMisleadingScalar(const YAML::Mark& mark, bool plain, std::string_view text) {
-  if (const size_t at = FindInvalidUtf8Byte(text); at != text.npos) {
+  std::string_view rest = text;
+  while (const auto character = FirstCharacterOf(rest)) rest.remove_prefix(character->size);
+  if (!rest.empty()) {
     std::string byte;
-    AppendEscaped(text.substr(at, 1), byte);
+    AppendEscaped(rest.substr(0, 1), byte);
     throw Refusal{mark, "this text has the byte " + byte +
                             ", which is not UTF-8; save the file as UTF-8, or write " + byte +
                             " if the byte is meant"};
@@ -189,28 +178,7 @@ void RefuseControlCharacters(std::string_view text) {
   }
 }
 
-// The text as yaml-cpp takes it. Lines and columns stay as they are.
-std::string NormalisedText(std::string_view given) {
-  if (given.starts_with("\xef\xbb\xbf")) given.remove_prefix(3);
-  std::string text(given);
-  for (size_t at = text.find('\r'); at != text.npos; at = text.find('\r', at + 1)) {
-    if (text[at + 1] != '\n') text[at] = '\n';
-  }
-  constexpr std::string_view kFence = "```";
-  constexpr std::string_view kSpace = " \t\r\n";
-  const size_t first = text.find_first_not_of(kSpace);
-  const size_t last = text.rfind(kFence);
-  if (last != text.npos && text.find(kFence) == first && last > first &&
-      text.find_first_not_of(kSpace, last + kFence.size()) == text.npos) {
-    text[first] = text[last] = '#';
-  }
-  return text;
-}
-
 YamlNode Read(const std::string& text, size_t max_depth) {
-  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
-    throw Refusal{{}, "the text is UTF-16; expected UTF-8"};
-  }
   RefuseControlCharacters(text);
   std::istringstream stream(text);
   YAML::Parser parser(stream);
@@ -253,7 +221,8 @@ std::string RewordParserError(const std::string& message) {
       {YAML::ErrorMsg::UNKNOWN_ANCHOR, "a text begins with *; expected quotes around it"},
       {YAML::ErrorMsg::ALIAS_NOT_FOUND, "a text begins with *; expected quotes around it"},
       {YAML::ErrorMsg::CHAR_IN_BLOCK, "a text begins with > or |; expected quotes around it"},
-      {YAML::ErrorMsg::UNKNOWN_TOKEN, "no text can begin so; expected quotes around it"}};
+      {YAML::ErrorMsg::UNKNOWN_TOKEN,
+       "no text can begin so; expected quotes around it, and no code fence of Markdown"}};
   for (const auto& [theirs, ours] : kWords) {
     if (message == theirs) return std::string(ours);
   }
@@ -265,8 +234,10 @@ std::string RewordParserError(const std::string& message) {
 
 tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_view file_name,
                                              size_t max_depth) {
+  const auto decoded = DecodeText(text);
+  if (!decoded) return tl::unexpected(AtPlace(file_name, 1, 1, "the text " + decoded.error()));
   try {
-    return Read(NormalisedText(text), max_depth);
+    return Read(*decoded, max_depth);
   } catch (const Refusal& refusal) {
     const YAML::Mark& mark = refusal.mark;
     return tl::unexpected(AtPlace(file_name, mark.line + 1, mark.column + 1, refusal.message));
@@ -282,7 +253,7 @@ tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_
 
 std::string AtCause(std::string_view text, std::string_view file_name, int line, int column,
                     std::string_view message) {
-  const auto cause = FindTypingMistakeNear(NormalisedText(text), line);
+  const auto cause = FindTypingMistakeNear(DecodeText(text).value_or(""), line);
   return cause ? AtPlace(file_name, cause->line, cause->column, cause->message)
                : AtPlace(file_name, line, column, message);
 }

@@ -5,9 +5,9 @@
 //   ReadYaml("{", "a.yaml", kMaxDepth).error() ==
 //       "a.yaml:1:1: not YAML: a { before this place is not closed; ..."
 //
-// The text is one document of maps, lists and scalars, in UTF-8. Anchors, aliases and tags are
-// refused: plans do not need them, and a short text with aliases can expand without end. Any
-// kind of line end is read, and so is the fence of Markdown around the text.
+// The text is one document of maps, lists and scalars, in an encoding that DecodeText reads.
+// Anchors, aliases and tags are refused: plans do not need them, and a short text with aliases can
+// expand without end.
 #pragma once
 
 #include <string>

@@ -61,13 +61,15 @@ TEST(YamlTree, RefusesControlCharacters) {
   EXPECT_EQ(ErrorOf("a:\t1\r\nb: 2\r\n"), "no error");
 }
 
-TEST(YamlTree, RefusesOtherEncodings) {
-  EXPECT_EQ(ErrorOf("\xff\xfe"
-                    "a"),
-            "a.yaml:1:1: the text is UTF-16; expected UTF-8");
-  EXPECT_EQ(ErrorOf("\xef\xbb\xbf"
-                    "a: 1"),
-            "no error");
+TEST(YamlTree, ReadsOtherEncodingsOrNamesThem) {
+  EXPECT_EQ(ReadYaml(std::string_view("\xff\xfex\0", 4), "a.yaml")->text, "x");
+  EXPECT_EQ(ReadYaml("\xef\xbb\xbfx", "a.yaml")->text, "x");
+  EXPECT_TRUE(ErrorOf("\xff\xfex").starts_with("a.yaml:1:1: the text is UTF-16"));
+  EXPECT_TRUE(ErrorOf("a: K\xf6ln").starts_with("a.yaml:1:4: this text has the byte \\xf6"));
+}
+
+TEST(YamlTree, NamesTheCodeFenceOfMarkdown) {
+  EXPECT_TRUE(ErrorOf("```yaml\na: 1\n```\n").ends_with("no code fence of Markdown"));
 }
 
 TEST(YamlTree, RefusesAnEscapeThatWouldBeTwoBytes) {

@@ -235,12 +235,10 @@ class PacemakerReader {
     const std::string path =
         BesidePlan(source_.file, ReadText(node, "the path of a file as /etc/default/sbd"));
     source_.sbd_file = path;
-    auto text = ReadClusterFile(path, ClusterFileKind::kSbd);
+    const auto text = ReadClusterFile(path, ClusterFileKind::kSbd);
     if (!text) Fail(node, text.error());
-    if (text->find('\n') == text->npos) std::ranges::replace(*text, '\r', '\n');
     const std::string file = NameOfClusterFile(path, ClusterFileKind::kSbd);
     std::string_view lines = *text;
-    if (lines.starts_with("\xef\xbb\xbf")) lines.remove_prefix(3);
     for (int number = 1; !lines.empty(); ++number) {
       // Comments, continued lines and quotes are read as systemd does in an EnvironmentFile.
       std::string whole(Trimmed(TakeTo(lines, "\n")));

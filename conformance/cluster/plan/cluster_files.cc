@@ -8,11 +8,12 @@
 #include <array>
 #include <cctype>
 #include <filesystem>
-#include <fstream>
 #include <functional>
 #include <memory>
 #include <tuple>
 
+#include "conformance/cluster/pacemaker/xml.h"
+#include "sim/core/files/encoding.h"
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
@@ -47,20 +48,6 @@ constexpr MemberRow kMemberRows[] = {
     {"sbd.txt", ClusterFileKind::kSbdDump, "(msgwait)"},
     {"pcs_stonith_sbd_status_--full", ClusterFileKind::kSbdDump, "(msgwait)"}};
 
-// A number among the attributes of <cib>. 0: there is none.
-int64_t NumberOfCib(const ClusterFile& file, std::string_view name) {
-  std::string_view tag = file.text ? *file.text : std::string_view();
-  tag.remove_prefix(std::min(tag.find("<cib"), tag.size()));
-  for (tag = TakeTo(tag, ">"); !tag.empty();) {
-    std::string_view words = Trimmed(TakeTo(tag, "="));
-    words.remove_prefix(words.find_last_of(" \t\r\n") + 1);
-    static_cast<void>(TakeTo(tag, "\"'"));
-    const std::string_view value = TakeTo(tag, "\"'");
-    if (words == name) return ParseNumber<uint32_t>(value).value_or(0);
-  }
-  return 0;
-}
-
 // Lower is better. A report has the files of each node, and perhaps old copies.
 auto RankOfMember(const ClusterFile& file) {
   constexpr std::string_view kUsual[] = {"/etc/corosync/corosync.conf",
@@ -71,11 +58,14 @@ auto RankOfMember(const ClusterFile& file) {
   const bool is_usual = is_live || path.find("/sos_commands/") != path.npos ||
                         std::ranges::any_of(kUsual, [&](auto end) { return path.ends_with(end); });
   const bool has_status = file.text && file.text->find("<node_state") != path.npos;
+  const ErrorOr<XmlElement> root = ParseXml(file.text.value_or(""), file.member);
+  const auto number = [&root](std::string_view name) -> int64_t {
+    return root ? ParseNumber<uint32_t>(root->Get(name)).value_or(0) : 0;
+  };
   // Rank by the numbers by which pacemaker compares CIBs, in its order. `num_updates` comes late,
   // because only a CIB with a status raises it.
-  return std::tuple(!is_usual, !file.text, -NumberOfCib(file, "admin_epoch"),
-                    -NumberOfCib(file, "epoch"), !is_live, !has_status,
-                    -NumberOfCib(file, "num_updates"), std::ranges::count(path, '/'), path);
+  return std::tuple(!is_usual, !file.text, -number("admin_epoch"), -number("epoch"), !is_live,
+                    !has_status, -number("num_updates"), std::ranges::count(path, '/'), path);
 }
 
 // Keeps the best member of each kind.
@@ -170,17 +160,25 @@ ErrorOr<std::string> ReadMember(archive* reader) {
   return text;
 }
 
-ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
-  const std::unique_ptr<archive, decltype(&archive_read_free)> owner(archive_read_new(),
-                                                                     &archive_read_free);
-  archive* const reader = owner.get();
+using ArchiveReader = std::unique_ptr<archive, decltype(&archive_read_free)>;
+
+// A file of no known format has one member, in the format ARCHIVE_FORMAT_RAW.
+ErrorOr<ArchiveReader> OpenArchive(const std::string& path) {
+  ArchiveReader reader(archive_read_new(), &archive_read_free);
   for (const auto support : {archive_read_support_filter_bzip2, archive_read_support_filter_gzip,
                              archive_read_support_filter_xz, archive_read_support_filter_zstd,
                              archive_read_support_format_tar, archive_read_support_format_zip,
-                             archive_read_support_format_raw})
-    support(reader);
-  if (archive_read_open_filename(reader, path.c_str(), 1 << 16) != ARCHIVE_OK)
-    return Error(TextOfArchiveError(reader));
+                             archive_read_support_format_raw, archive_read_support_format_empty})
+    support(reader.get());
+  if (archive_read_open_filename(reader.get(), path.c_str(), 1 << 16) != ARCHIVE_OK)
+    return Error(TextOfArchiveError(reader.get()));
+  return reader;
+}
+
+ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
+  const auto owner = OpenArchive(path);
+  if (!owner) return Error(owner.error());
+  archive* const reader = owner->get();
   MemberChoice choice;
   archive_entry* entry = nullptr;
   int64_t left = kLargestArchive;
@@ -196,7 +194,8 @@ ErrorOr<ClusterFiles> ReadArchive(const std::string& path) {
     if (archive_format(reader) == ARCHIVE_FORMAT_RAW) {
       const auto text = ReadMember(reader);
       if (!text) return Error(text.error());
-      if (const auto kind = KindOfText(*text)) choice.SaveIfBestOfItsKind(*kind, {"", text});
+      if (const auto kind = KindOfText(DecodeText(*text).value_or("")))
+        choice.SaveIfBestOfItsKind(*kind, {"", text});
     } else if (name != nullptr && archive_entry_filetype(entry) != AE_IFDIR) {
       std::string damage;
       const auto taken = choice.ReadMemberIfNeeded(name, [&]() -> ErrorOr<std::string> {
@@ -221,7 +220,6 @@ std::string QuotedMember(std::string_view member) {
 }
 
 std::optional<ClusterFileKind> KindOfText(std::string_view text) {
-  if (text.starts_with("\xff\xfe<")) return ClusterFileKind::kCib;
   if (text.find('\0') != text.npos) return std::nullopt;
   constexpr std::string_view kOfDump = "Timeout (msgwait)";
   bool is_plan = false;
@@ -264,14 +262,14 @@ std::string AdviceOnShownCib(std::string_view text) {
 bool IsPacked(const std::string& path) {
   std::error_code error;
   if (std::filesystem::is_directory(path, error)) return true;
-  if (!IsFile(path)) return false;
-  constexpr size_t kMarkOfTar = 257;
-  std::string head(kMarkOfTar + 5, '\0');
-  std::ifstream(path).read(head.data(), std::ssize(head));
-  // The magic numbers of bzip2, gzip, xz, zstd and zip.
-  constexpr std::string_view kMarks[] = {"BZh", "\x1f\x8b", "\3757zXZ", "\x28\xb5\x2f\xfd",
-                                         "PK\3\4"};
-  return head.ends_with("ustar") || BeginsWithOneOf(head, kMarks);
+  if (!IsFile(path, R_OK)) return false;
+  const auto reader = OpenArchive(path);
+  if (!reader) return true;  // it is damaged, which ReadPacked reports
+  archive_entry* entry = nullptr;
+  archive_read_next_header(reader->get(), &entry);
+  return archive_filter_code(reader->get(), 0) != ARCHIVE_FILTER_NONE ||
+         !IsListed(archive_format(reader->get()),
+                   std::array{ARCHIVE_FORMAT_RAW, ARCHIVE_FORMAT_EMPTY});
 }
 
 ErrorOr<ClusterFiles> ReadPacked(const std::string& path) {
@@ -285,7 +283,9 @@ ErrorOr<ClusterFiles> ReadPacked(const std::string& path) {
   return known[path].map_error([&](const std::string& why) { return path + ": " + why; });
 }
 
-ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
+namespace {
+
+ErrorOr<std::string> ReadPlainFile(const std::string& path) {
   std::error_code error;
   const uintmax_t size = std::filesystem::file_size(path, error);
   if (error == std::errc::not_supported)
@@ -295,10 +295,10 @@ ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
   return ReadWhole(path).map_error([&](const std::string& why) { return path + ": " + why; });
 }
 
-ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind) {
+ErrorOr<std::string> ReadBytesOfKind(const std::string& path, ClusterFileKind kind) {
   // A plan with `configuration: /dev/null` has all its settings in `corosync`.
   if (kind == ClusterFileKind::kConfiguration && path == "/dev/null") return std::string();
-  if (!IsPacked(path)) return ReadSettingsFile(path);
+  if (!IsPacked(path)) return ReadPlainFile(path);
   auto files = ReadPacked(path);
   if (!files) return Error(files.error());
   constexpr std::array kNames = {"corosync.conf", "CIB", "settings of sbd", "sbd.txt"};
@@ -309,6 +309,23 @@ ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind ki
   return Error(path + ": " + QuotedMember(file.member) + " " + file.text.error() +
                "; expected a readable " + kNames.at(static_cast<size_t>(kind)) +
                " there, or as a file of its own");
+}
+
+ErrorOr<std::string> TextOfBytes(const ErrorOr<std::string>& bytes, const std::string& name) {
+  if (!bytes) return bytes;
+  return DecodeText(*bytes).map_error([&](const std::string& why) { return name + ": " + why; });
+}
+
+}  // namespace
+
+ErrorOr<std::string> ReadSettingsFile(const std::string& path) {
+  return TextOfBytes(ReadPlainFile(path), path);
+}
+
+ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind) {
+  // XML declares its own encoding, which expat follows.
+  if (kind == ClusterFileKind::kCib) return ReadBytesOfKind(path, kind);
+  return TextOfBytes(ReadBytesOfKind(path, kind), path);
 }
 
 std::string NameOfClusterFile(const std::string& path, ClusterFileKind kind) {

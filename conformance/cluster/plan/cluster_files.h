@@ -37,7 +37,7 @@ using ClusterFiles = std::map<ClusterFileKind, ClusterFile>;
 [[nodiscard]] bool IsPacked(const std::string& path);
 // Reads the best file of each kind from a path that IsPacked. The errors name the path.
 [[nodiscard]] ErrorOr<ClusterFiles> ReadPacked(const std::string& path);
-// Reads a regular file of at most 16 MiB, whatever its content.
+// Reads and decodes a regular file of at most 16 MiB, whatever its kind.
 [[nodiscard]] ErrorOr<std::string> ReadSettingsFile(const std::string& path);
 // Reads the file of this kind, from a plain or a packed path.
 [[nodiscard]] ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind);

@@ -45,14 +45,32 @@ TEST(ClusterFiles, PreferTheLiveCibAndTheUsualPath) {
 }
 
 TEST(ClusterFiles, RankCibsAsPacemakerDoes) {
-  const std::string cibs[] = {
-      "<cib epoch='9' num_updates='7'><node_state>", "<cib admin_epoch='0'\n\tepoch = '10'>",
-      "<cib epoch='10' num_updates='1'>", "<!-- epoch='0' --><cib epoch=\"5\" admin_epoch=\"1\">"};
+  const std::string cibs[] = {"<cib epoch='9' num_updates='7'><node_state/></cib>",
+                              "<cib admin_epoch='0'\n\tepoch = '10'/>",
+                              "<cib epoch='10' num_updates='1'/>",
+                              "<!-- <cib epoch='0'> --><cib epoch=\"5\" admin_epoch=\"1\"/>"};
   for (size_t i = 1; i < std::size(cibs); ++i)
     EXPECT_EQ(ChosenText({{"a/cib.xml", cibs[i - 1]}, {"b/cib.xml", cibs[i]}}), cibs[i]);
   EXPECT_EQ(ChosenText({{"corosync.conf", "totem 1"}, {"etc/corosync/corosync.conf", "totem 2"}},
                        ClusterFileKind::kConfiguration),
             "totem 2");
+}
+
+TEST(ClusterFiles, AreDecodedUnlessTheyAreXml) {
+  const std::string utf16("\xff\xfet\0", 4);
+  const std::string path = ReportWith({{"file", utf16}}) + "/file";
+  EXPECT_EQ(ReadClusterFile(path, ClusterFileKind::kConfiguration), "t");
+  EXPECT_EQ(ReadClusterFile(path, ClusterFileKind::kCib), utf16);
+  EXPECT_EQ(ChosenText({{"sbd", "\xef\xbb\xbfSBD_A=1\r"}}, ClusterFileKind::kSbd), "SBD_A=1\n");
+}
+
+TEST(ClusterFiles, ArePackedIfLibarchiveKnowsTheirFormat) {
+  const std::string damaged("\x1f\x8b\x08\0\0\0\0\0\0\3\xff\xff", 12);
+  const std::string root = ReportWith({{"empty", ""}, {"text", "BZh: 1\n"}, {"gzip", damaged}});
+  EXPECT_FALSE(IsPacked(root + "/empty"));
+  EXPECT_FALSE(IsPacked(root + "/text"));
+  EXPECT_TRUE(IsPacked(root + "/gzip"));
+  EXPECT_NE(ReadPacked(root + "/gzip").error().find("cannot be unpacked"), std::string::npos);
 }
 
 TEST(ClusterFiles, TakeNoUnreadableCibForAMissingOne) {

@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "sim/core/files/encoding.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
 
@@ -35,6 +36,10 @@ ErrorOr<std::string> ReadFile(const std::string& path) {
   auto text = ReadAll(fd, kMost);
   close(fd);
   return text;
+}
+
+ErrorOr<std::string> ReadTextFile(const std::string& path) {
+  return ReadFile(path).and_then(&DecodeText);
 }
 
 }  // namespace core

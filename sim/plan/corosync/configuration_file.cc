@@ -168,8 +168,6 @@ void ConfigurationFile::Read(std::string_view& text, Section& section, const std
 
 ErrorOr<void> ConfigurationFile::Check(std::string_view text) {
   if (text.size() > kLargestConfiguration) return Error("is too large; expected at most 1 MiB");
-  if (text.starts_with("\xef\xbb\xbf") || text.starts_with("\xff\xfe"))
-    return Error("begins with a byte order mark; expected ASCII, or UTF-8 without that mark");
   const ConfigurationFile file(text);
   return file.problem_.empty() ? ErrorOr<void>() : Error(file.problem_);
 }

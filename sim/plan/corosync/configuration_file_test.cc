@@ -95,8 +95,7 @@ TEST(ConfigurationFile, NamesTheLineOfAMistake) {
       {"\ntotem {\nnodelist {\n}\n", "line 2 opens a section that never closes"},
       {"totem {\n}\n}\n", "line 3 closes no section"},
       {"nodelist { # id: 1\n}\n", "line 1 is \"nodelist { # id: 1\"; expected `section {`"},
-      {"totem\n{\n}\n", "line 1 is \"totem\""},
-      {"\xef\xbb\xbftotem {\n}\n", "begins with a byte order mark"}};
+      {"totem\n{\n}\n", "line 1 is \"totem\""}};
   for (const auto& [text, message] : mistakes) {
     const auto checked = ConfigurationFile::Check(text);
     EXPECT_TRUE(!checked && checked.error().starts_with(message)) << text;

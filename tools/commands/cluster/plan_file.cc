@@ -157,7 +157,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
       path = FindShippedFile(path).value_or(path);
   }
   const std::string& path = paths.front();
-  auto text = paths.size() == 1 && !IsPacked(path) ? ReadFile(path) : std::string();
+  auto text = paths.size() == 1 && !IsPacked(path) ? ReadTextFile(path) : std::string();
   if (!text) return Error("plan " + path + ": " + text.error());
   const bool lacks_plan =
       paths.size() > 1 || IsPacked(path) ||

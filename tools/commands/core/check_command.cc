@@ -40,7 +40,7 @@ bool IsReimplementation(const std::string& library) {
 ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckOutcome& outcome) {
   const std::string& input = options.check.expectations;
   // A reimplementation starts with only those of corosync's departures that it has shown too.
-  const auto text = !input.empty() ? ReadFile(input)
+  const auto text = !input.empty() ? ReadTextFile(input)
                     : IsReimplementation(options.check.target.library)
                         ? ShownDeparturesOfCorosync(outcome.reports)
                         : std::string(CorosyncExpectationsText());

@@ -32,7 +32,7 @@ ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options
     return SetUpCorosync(*build, ClusterConfigurationOf({"node1"}, /*rings=*/1, build->encryption));
   }
   const std::string option = "--config=" + options.configuration + ": ";
-  const auto text = ReadFile(options.configuration);
+  const auto text = ReadTextFile(options.configuration);
   if (!text) return Error(option + text.error());
   if (auto valid = ConfigurationFile::Check(*text); !valid) return Error(option + valid.error());
   std::fprintf(stderr, "cmapsim: %sas it is, but log, state and watchdog are the world's\n",

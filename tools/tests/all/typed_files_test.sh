@@ -29,7 +29,10 @@ for text in "${clean/true/Yes}" "${clean/90m/1.5h}" "${clean/90m/1h 30min}" "$cl
 done
 plan "$clean" && tr '\n' '\r' <p >q && mv q p && same
 # shellcheck disable=SC2016 # Markdown's, not the shell's
-printf '```yaml\r\ncmapsim: 1\r\n%b\r\n```\r\n' "$clean" >p && same
+printf '```yaml\r\ncmapsim: 1\r\n%b\r\n```\r\n' "$clean" >p && matches 2 'p:1:1: *code fence of Markdown' replay p
+for encoding in UTF-8 UTF-16LE UTF-16BE; do
+  printf '\xef\xbb\xbfcmapsim: 1\n%b\n' "$clean" | sed 's/$/\r/' | iconv -f UTF-8 -t $encoding >p && same
+done
 
 refused() { plan "$1" && matches 2 "p:$2" replay p; }
 refused 'added_keys:\n- {key: t.a, value: uint8:1}\n- {key: t.a, value: uint8:2}' '4:3: the key "t.a" stands here and in line 3'
@@ -76,7 +79,7 @@ printf 'output:\n- ok\n- "(a"\n' >e && matches 2 'e:3:3: "(a": *regular expressi
 printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a blank before =' sweep --expectations=e -- true
 
 test_case 'results'
-iconv -t UTF-16 "$stored/result.json" >r && matches 2 'r:1: is no JSON: it is UTF-16' report r
+iconv -t UTF-16 "$stored/result.json" >r && matches 0 '<!doctype html' report r
 { echo 'Building ...' && cat "$stored/result.json"; } >r && matches 2 'r:1: is no JSON: "Building ..."' report r
 matches 2 'nothing was compared' compare "$stored/program-result.json" "$stored/result.json"
 
