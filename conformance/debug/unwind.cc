@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "sim/core/lists.h"
+#include "sim/core/machine/packages.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/proc.h"
 #include "sim/core/process/process.h"
@@ -160,37 +161,15 @@ void AddFrames(Dwfl_Module* module, Dwarf_Addr instruction, uint64_t address, Ca
   stack.frames.push_back(std::move(frame));
 }
 
-// Returns the Debian package that has the file, or an empty text. It reads dpkg's lists itself,
-// because dpkg-query takes ten times as long.
-std::string PackageOf(const std::string& path) {
-  const std::filesystem::path lists = "/var/lib/dpkg/info";
-  std::error_code error;
-  const std::string real = std::filesystem::canonical(path, error);
-  // A package's list may name the file without the leading /usr.
-  const std::string line = real.substr(real.starts_with("/usr/") ? 4 : 0) + "\n";
-  if (!real.starts_with("/usr/") && !real.starts_with("/lib") && !real.starts_with("/opt/"))
-    return {};
-  const auto has_it = [&line](const std::filesystem::path& list) {
-    const std::string files = ReadWhole(list).value_or("");
-    return files.find("\n" + line) != files.npos || files.find("\n/usr" + line) != files.npos;
-  };
-  // Try the likely package first: a program such as corosync-cmapctl begins with its name.
-  std::string_view file = BaseNameOf(real);
-  if (std::string name(TakeTo(file, "-")); has_it(lists / (name + ".list"))) return name;
-  for (const auto& entry : std::filesystem::directory_iterator(lists, error)) {
-    if (entry.path().extension() != ".list" || !has_it(entry.path())) continue;
-    const std::string name = entry.path().stem();
-    return name.substr(0, name.find(':'));
-  }
-  return {};
-}
-
 // A sentence that names the -dbgsym package, if the file is of a Debian package.
 std::string AdviceOnDebugSymbols(const std::string& path) {
   static std::mutex mutex;
   static std::map<std::string, std::string> packages;
   const std::scoped_lock lock(mutex);
-  if (!packages.contains(path)) packages[path] = PackageOf(path);
+  if (!packages.contains(path)) {
+    const std::string package = PackageOf(path);
+    packages[path] = package.substr(0, package.find(':'));
+  }
   const std::string& package = packages[path];
   return path.substr(path.rfind('/') + 1) + " has no debugging information; " +
          (package.empty() ? "build it with -g, and do not strip it"

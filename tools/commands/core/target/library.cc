@@ -21,6 +21,7 @@
 #include "conformance/spec/versions.h"
 #include "sim/core/files/elf_header.h"
 #include "sim/core/lists.h"
+#include "sim/core/machine/packages.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/sha256.h"
@@ -77,99 +78,6 @@ std::string WhyNotSharedLibrary(std::string_view bytes) {
   return {};
 }
 
-// Whether a package may have installed the file. This saves a call of dpkg, which takes longer than
-// most plans.
-bool MayBelongToPackage(std::string_view path) {
-  if (path.starts_with("/usr/local/")) return false;
-  return path.starts_with("/usr/") || path.starts_with("/lib") || path.starts_with("/opt/");
-}
-
-// If /usr is merged, a package may list the path without /usr.
-std::vector<std::string> PathsAsPackagesListThem(const std::string& path) {
-  constexpr std::string_view kUsr = "/usr";
-  std::vector<std::string> names = {RealPath(path)};
-  if (!MayBelongToPackage(names[0])) return {};
-  if (names[0].starts_with(kUsr)) names.push_back(names[0].substr(kUsr.size()));
-  return names;
-}
-
-// Returns a program's output, even if the program fails for some arguments.
-std::string OutputEvenOnFailure(std::vector<std::string> command) {
-  return RunToEnd(std::move(command)).value_or(EndedProcess()).output;
-}
-
-// The upstream version of each file's package, by path.
-using Versions = std::map<std::string, std::string>;
-
-std::string VersionOf(const std::vector<std::string>& names, const Versions& versions) {
-  for (const std::string& name : names) {
-    if (const auto at = versions.find(name); at != versions.end()) return at->second;
-  }
-  return {};
-}
-
-// Lists the packages that match, with their upstream versions. dpkg prints "libcmap4:amd64
-// 3.1.7-1".
-std::vector<std::pair<std::string, std::string>> PackagesMatching(
-    const std::vector<std::string>& patterns) {
-  std::vector<std::string> ask = {"dpkg-query", "-W",
-                                  "-f=${Package}:${Architecture} ${Version}\\n"};
-  ask.insert(ask.end(), patterns.begin(), patterns.end());
-  std::vector<std::pair<std::string, std::string>> packages;
-  std::istringstream lines(OutputEvenOnFailure(std::move(ask)));
-  for (std::string package, version; lines >> package >> version;) {
-    packages.emplace_back(package, UpstreamVersion(version));
-  }
-  return packages;
-}
-
-// Lists the files of the usual packages. This takes a tenth of the time of a search for a file's
-// package.
-Versions VersionsInUsualPackages() {
-  const auto packages = PackagesMatching({"corosync*", "libcmap*", "libcorosync*", "libqb*"});
-  if (packages.empty()) return {};
-  std::vector<std::string> list = {"dpkg-query", "-L"};
-  for (const auto& [package, version] : packages) list.push_back(package);
-  Versions versions;
-  std::istringstream lines(OutputEvenOnFailure(std::move(list)));
-  size_t at = 0;
-  for (std::string line; std::getline(lines, line) && at < packages.size();) {
-    if (line.empty()) {
-      ++at;  // the next package
-    } else {
-      versions.emplace(line, packages[at].second);
-    }
-  }
-  return versions;
-}
-
-// Searches for the packages of these files. Works for any package.
-Versions VersionsOfOwningPackages(const std::vector<std::string>& paths) {
-  std::vector<std::string> search = {"dpkg-query", "-S"};
-  search.insert(search.end(), paths.begin(), paths.end());
-  // dpkg-query prints lines such as "libcmap4:amd64: /usr/lib/x86_64-linux-gnu/libcmap.so.4.1.0".
-  std::vector<std::pair<std::string, std::string>> owners;
-  std::vector<std::string> names;
-  for (const std::string& line : SplitLines(OutputEvenOnFailure(std::move(search)))) {
-    const size_t end = line.find(": ");
-    if (end == line.npos) continue;
-    names.push_back(line.substr(0, end));
-    owners.emplace_back(names.back(), line.substr(end + 2));
-  }
-  if (names.empty()) return {};
-  const auto packages = PackagesMatching(names);
-  Versions versions;
-  for (const auto& [package, path] : owners) {
-    // Match the name with or without ":ARCH", which dpkg prints only for multi-arch packages.
-    const auto at =
-        std::find_if(packages.begin(), packages.end(), [&package = package](const auto& one) {
-          return one.first == package || one.first.starts_with(package + ":");
-        });
-    if (at != packages.end()) versions.emplace(path, at->second);
-  }
-  return versions;
-}
-
 // The file is in pkgconfig after an installation, and above libtool's .libs after a build. The
 // version of libcmap is that of the daemon.
 std::string VersionForPkgConfig(const std::filesystem::path& library) {
@@ -223,18 +131,20 @@ std::string UpstreamVersion(const std::string& debian_version) {
 }
 
 std::vector<std::string> PackageVersions(const std::vector<std::string>& paths) {
-  static const Versions usual = VersionsInUsualPackages();
-  std::vector<std::string> versions(paths.size());
-  std::vector<std::string> others;
-  for (size_t i = 0; i < paths.size(); ++i) {
-    const std::vector<std::string> names = PathsAsPackagesListThem(paths[i]);
-    versions[i] = VersionOf(names, usual);
-    if (versions[i].empty()) others.insert(others.end(), names.begin(), names.end());
+  std::vector<std::string> packages;
+  std::vector<std::string> query = {"dpkg-query", "-W", "-f=${binary:Package} ${Version}\\n"};
+  const size_t options = query.size();
+  for (const std::string& path : paths) {
+    if (!packages.emplace_back(PackageOf(path)).empty()) query.push_back(packages.back());
   }
-  const Versions known = others.empty() ? Versions() : VersionsOfOwningPackages(others);
+  std::map<std::string, std::string> of_package;
+  std::istringstream lines(query.size() > options ? OutputOf(query).value_or("") : "");
+  for (std::string package, version; lines >> package >> version;)
+    of_package[package] = UpstreamVersion(version);
+  std::vector<std::string> versions;
   for (size_t i = 0; i < paths.size(); ++i) {
-    if (versions[i].empty()) versions[i] = VersionOf(PathsAsPackagesListThem(paths[i]), known);
-    if (versions[i].empty()) versions[i] = VersionForPkgConfig(paths[i]);
+    const auto found = of_package.find(packages[i]);
+    versions.push_back(found != of_package.end() ? found->second : VersionForPkgConfig(paths[i]));
   }
   return versions;
 }
