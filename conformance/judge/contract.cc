@@ -21,19 +21,16 @@ bool IsPossibleErrno(const Fault& fault) {
          (IsDenial(fault.number) || IsDocumentedErrno(fault.call, fault.number));
 }
 
-// The service chooses these errnos to say why it refuses, so CS_ERR_LIBRARY would hide the reason.
-bool IsMeaningfulRefusal(int refusal) {
-  return refusal == EACCES || refusal == EAGAIN || refusal == ENOMEM;
-}
-
 Excuse ExcuseBy(const Fault& fault, std::string_view result) {
   const auto no_effect_if = [](bool holds) { return holds ? Excuse::kNoEffect : Excuse::kNone; };
-  if (fault.kind == FaultKind::kServiceReplyError) {
+  const FaultRow& row = RowOf(fault.kind);
+  if (row.AnswersWith(FaultField::kError)) {
     return no_effect_if(result == CsErrorName(fault.number));
   }
-  if (fault.kind == FaultKind::kServiceAcceptRefuse) {
-    return no_effect_if(StandsFor(result, fault.number) ||
-                        (result == kLibrary && !IsMeaningfulRefusal(fault.number)));
+  if (row.AnswersWith(FaultField::kErrno)) {
+    return no_effect_if(
+        StandsFor(result, fault.number) ||
+        (result == kLibrary && std::ranges::count(row.reported, fault.number) == 0));
   }
   if (!FailsCall(fault)) return Excuse::kNone;
   if (Allocates(fault.call)) return no_effect_if(result == kNoMemory);
@@ -53,7 +50,8 @@ bool AnyFault(const Hits& hits, Fits fits) {
 }  // namespace
 
 bool IsInContract(const Fault& fault) {
-  if (fault.kind == FaultKind::kServiceReplyError) return CsErrorName(fault.number) != "CS_OK";
+  if (RowOf(fault.kind).AnswersWith(FaultField::kError))
+    return CsErrorName(fault.number) != "CS_OK";
   if (MeaningOf(fault.kind) != FaultMeaning::kFails) return !RowOf(fault.kind).Lies();
   return FailsCall(fault) || fault.kind == FaultKind::kHostSignal;
 }

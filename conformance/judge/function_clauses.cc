@@ -108,8 +108,8 @@ Nanos MostEventDelay(const Plan& plan, int64_t events_before, bool live, Nanos r
   Nanos delay_ns = 0;
   Nanos away_ns = 0;  // how long the service may be unable to send due events
   for (const Fault& fault : plan.faults) {
-    if (fault.kind == FaultKind::kServiceProcessPause ||
-        (live && fault.kind == FaultKind::kServiceAcceptDelay)) {
+    if (MeaningOf(fault.kind) == FaultMeaning::kPauses ||
+        (live && RowOf(fault.kind).Delays(FaultCounts::kConnections))) {
       away_ns = std::min(away_ns + std::min(fault.delay_ns, kMost), kMost);
     }
     if (MeaningOf(fault.kind) != FaultMeaning::kDelaysEvents) continue;

@@ -102,9 +102,9 @@ class CallTimer {
 
   [[nodiscard]] bool HoldsUpService(const Fault& fault) const {
     // A real daemon does nothing else while it delays a connection, so any live call is held up.
-    if (fault.kind == FaultKind::kServiceAcceptDelay)
+    if (RowOf(fault.kind).Delays(FaultCounts::kConnections))
       return live_ || MakesConnection(call_.step->op);
-    if (fault.kind != FaultKind::kServiceReplyDelay)
+    if (!RowOf(fault.kind).Delays(FaultCounts::kRequests))
       return MeaningOf(fault.kind) == FaultMeaning::kPauses;
     // The delayed reply may belong to any earlier request of the connection, even a timed-out one.
     const auto is_late = [&](const Operation& other) {

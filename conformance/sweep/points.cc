@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <set>
 #include <tuple>
 #include <vector>
@@ -21,9 +20,6 @@ namespace {
 constexpr std::array<int64_t, 2> kShortSizes = {1, 16};
 constexpr std::array<int, 6> kRevents = {POLLIN,   POLLHUP,          POLLERR,
                                          POLLNVAL, POLLIN | POLLHUP, POLLOUT};
-// The errnos with which a server of libqb refuses a client.
-constexpr std::array<int, 9> kRefusals = {EACCES,  EAGAIN, EBADMSG, EINVAL,   EMFILE,
-                                          ENOBUFS, ENOMEM, EPERM,   ETIMEDOUT};
 // Longer than libcmap's timeout of two seconds, and shorter than the waits of plans.
 constexpr Nanos kDelay = 5 * kSecond;
 constexpr Nanos kJump = kHour;
@@ -76,7 +72,7 @@ class Lister {
         if (CsErrorName(error).starts_with("CS_")) Add(row.kind).number = error;
       }
     } else if (row.Takes(FaultField::kErrno)) {
-      for (const int error : kRefusals) Add(row.kind).number = error;
+      for (const int error : row.swept) Add(row.kind).number = error;
     } else if (row.Takes(FaultField::kSize)) {
       for (const int64_t size : {0, 1, 40, 1 << 20}) Add(row.kind).size = size;
     } else if (row.Takes(FaultField::kNumber)) {

@@ -1,5 +1,6 @@
 #include "sim/plan/fault.h"
 
+#include <cerrno>
 #include <deque>
 #include <vector>
 
@@ -9,14 +10,19 @@ namespace cmapsim {
 inline namespace plan {
 namespace {
 
+// Of cs_error_t.
+constexpr int kErrorTryAgain = 6;
+constexpr int kErrorNoMemory = 8;
+
 constexpr FaultRow kRows[] = {
-#define CMAPSIM_FAULT(enumerator, name, meaning, counts, fields, sentence) \
-  {FaultKind::enumerator,                                                  \
-   name,                                                                   \
-   FaultMeaning::meaning,                                                  \
-   FaultCounts::counts,                                                    \
-   static_cast<FaultFieldSet>(fields),                                     \
-   sentence},
+#define CMAPSIM_FAULT(enumerator, its_name, its_meaning, counted, taken, its_sentence, ...) \
+  {.kind = FaultKind::enumerator,                                                           \
+   .name = its_name,                                                                        \
+   .meaning = FaultMeaning::its_meaning,                                                    \
+   .counts = FaultCounts::counted,                                                          \
+   .fields = static_cast<FaultFieldSet>(taken),                                             \
+   .sentence = its_sentence,                                                                \
+   __VA_ARGS__},
 #include "sim/plan/fault_table.inc"
 #undef CMAPSIM_FAULT
 };

@@ -18,11 +18,13 @@
 //     - {fault: service.process.kill, nth: 3}              # the service dies at the third request
 //     - {fault: libcmap.call.error, function: cmap_get_uint32, key: 'totem.*', error: CS_ERR_BUSY}
 //
-// To add a fault, add its row to fault_table.inc and the one place in the code that asks for it.
+// To add a fault, add its row to fault_table.inc and the one place in the code that injects it.
+// Generators, sweeps and judges choose faults by their rows.
 #pragma once
 
 #include <array>
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <span>
 #include <string>
@@ -123,6 +125,19 @@ struct FaultRow {
   FaultFieldSet fields;  // all are required, unless IsOptional
   std::string_view sentence;
 
+  // The values of `errno` or `error`, for a fault of the service. Sweeps and checks need no list
+  // for `error`, because they inject every code.
+  using Values = std::initializer_list<int>;
+  Values swept = {};     // by sweeps
+  Values checked = {};   // by the generators of `check`
+  Values fair = {};      // those that a client must survive (fairness/fair_faults.h)
+  Values reported = {};  // errnos that a library must not hide behind CS_ERR_LIBRARY
+
+  // False: no client must survive the fault, although it is not a lie.
+  bool may_be_fair = true;
+  // Its share of the faults that a user's property generates.
+  int weight = 500;
+
   [[nodiscard]] bool Takes(FaultField field) const { return (fields & Bit(field)) != 0; }
   // Whether the fault is injected on the client's side. Such a fault can also be injected beside a
   // real service.
@@ -134,6 +149,14 @@ struct FaultRow {
   [[nodiscard]] bool OfLibcmap() const { return counts == FaultCounts::kLibcmapCalls; }
   // Whether a client never meets this fault if service and kernel are correct.
   [[nodiscard]] bool Lies() const { return meaning == FaultMeaning::kLies; }
+  // Whether the fault only delays one occurrence of this kind.
+  [[nodiscard]] bool Delays(FaultCounts what) const {
+    return meaning == FaultMeaning::kDelays && counts == what;
+  }
+  // Whether the service answers with the value of this field.
+  [[nodiscard]] bool AnswersWith(FaultField field) const {
+    return meaning == FaultMeaning::kAnswers && Takes(field);
+  }
   // Whether the name contains the name of a call.
   [[nodiscard]] bool OfCall() const { return name.find('*') != name.npos; }
 };

@@ -1,30 +1,40 @@
-// CMAPSIM_FAULT(enumerator, name, meaning, counts, fields, sentence): one row for each fault.
-// See fault.h.
+// CMAPSIM_FAULT(enumerator, name, meaning, counts, fields, sentence, ...): one row for each fault.
+// After the sentence, a row sets the other members of FaultRow that it needs. See fault.h.
 //
 // The sentence names the operation whose occurrences are counted, and has every field in backticks.
+// Errors and late replies have a high weight, because each request can get them. The service's
+// death has a low one, because it leaves little to test.
 #define CMAPSIM_F(field) Bit(FaultField::field)
 
 // The client's host. "*" is the name of a call (host_calls.h).
 CMAPSIM_FAULT(kHostErrno, "host.*.errno", kFails, kCalls, CMAPSIM_F(kErrno),
-    "The nth of these calls does nothing and fails with `errno`.")
+    "The nth of these calls does nothing and fails with `errno`.",
+    .weight = 1200)
 CMAPSIM_FAULT(kHostDelay, "host.*.delay", kDelays, kCalls, CMAPSIM_F(kDelay),
     "The nth of these calls begins `delay` later.")
 CMAPSIM_FAULT(kHostShort, "host.*.short", kFails, kCalls, CMAPSIM_F(kSize),
-    "The nth of these calls moves at most `size` bytes.")
+    "The nth of these calls moves at most `size` bytes.",
+    .may_be_fair = false)
 CMAPSIM_FAULT(kHostEnd, "host.*.end", kFails, kCalls, 0,
-    "The nth of these calls finds the end of the file: it returns 0.")
+    "The nth of these calls finds the end of the file: it returns 0.",
+    .may_be_fair = false)
 CMAPSIM_FAULT(kHostReady, "host.*.ready", kFails, kCalls, CMAPSIM_F(kRevents),
-    "The nth of these calls returns at once and reports `revents` for every descriptor it was given.")
+    "The nth of these calls returns at once and reports `revents` for every descriptor it was given.",
+    .may_be_fair = false)
 CMAPSIM_FAULT(kHostSignal, "host.signal", kFails, kCalls, CMAPSIM_F(kSignal) | CMAPSIM_F(kCall),
-    "`signal` comes at the nth interposed call, or the nth of `call`: while it waits, or when it is done.")
+    "`signal` comes at the nth interposed call, or the nth of `call`: while it waits, or when it is done.",
+    .weight = 2000)
 CMAPSIM_FAULT(kHostClockJump, "host.clock.jump", kDelays, kReadings, CMAPSIM_F(kJump),
-    "Before the nth reading of a clock the real-time clock jumps forward by `jump`, or back.")
+    "Before the nth reading of a clock the real-time clock jumps forward by `jump`, or back.",
+    .weight = 100)
 
 // The service, and the connection to it.
 CMAPSIM_FAULT(kServiceReplyDelay, "service.reply.delay", kDelays, kRequests, CMAPSIM_F(kDelay),
-    "The service sends the reply to the nth request `delay` later; the request takes effect at once.")
+    "The service sends the reply to the nth request `delay` later; the request takes effect at once.",
+    .weight = 1200)
 CMAPSIM_FAULT(kServiceReplyError, "service.reply.error", kAnswers, kRequests, CMAPSIM_F(kError),
-    "The service does not carry out the nth request and answers with `error`.")
+    "The service does not carry out the nth request and answers with `error`.",
+    .fair = {kErrorTryAgain, kErrorNoMemory}, .weight = 2000)
 CMAPSIM_FAULT(kServiceReplyId, "service.reply.id", kLies, kRequests, CMAPSIM_F(kNumber),
     "The reply to the nth request says that it is of the kind `number`.")
 CMAPSIM_FAULT(kServiceReplySize, "service.reply.size", kLies, kRequests, CMAPSIM_F(kSize),
@@ -68,19 +78,24 @@ CMAPSIM_FAULT(kServiceRingGarbage, "service.ring.garbage", kLies, kChunks, 0,
 CMAPSIM_FAULT(kServiceAcceptDelay, "service.accept.delay", kDelays, kConnections, CMAPSIM_F(kDelay),
     "The service answers the nth request for a connection `delay` later.")
 CMAPSIM_FAULT(kServiceAcceptRefuse, "service.accept.refuse", kAnswers, kConnections, CMAPSIM_F(kErrno) | CMAPSIM_F(kFor),
-    "The service refuses the nth connection: it answers the set-up with `errno` and closes the stream. With `for` it goes on refusing for that long, up to 1,000 times.")
+    "The service refuses the nth connection: it answers the set-up with `errno` and closes the stream. With `for` it goes on refusing for that long, up to 1,000 times.",
+    .swept = {EACCES, EAGAIN, EBADMSG, EINVAL, EMFILE, ENOBUFS, ENOMEM, EPERM, ETIMEDOUT},  // all of libqb's
+    .checked = {EACCES, EAGAIN, ENOMEM, EMFILE}, .fair = {EAGAIN, ENOMEM}, .reported = {EACCES, EAGAIN, ENOMEM})
 CMAPSIM_FAULT(kServiceConnectionClose, "service.connection.close", kCuts, kRequests, 0,
     "The service closes the connection of the nth request, does not carry the request out, and forgets the connection's trackers and iterators.")
 CMAPSIM_FAULT(kServiceProcessKill, "service.process.kill", kKills, kRequests, 0,
-    "The service dies (SIGKILL) when the nth request reaches it, before it carries the request out.")
+    "The service dies (SIGKILL) when the nth request reaches it, before it carries the request out.",
+    .weight = 100)
 CMAPSIM_FAULT(kServiceProcessRestart, "service.process.restart", kRestarts, kRequests, CMAPSIM_F(kDelay),
     "The service dies when the nth request reaches it, and comes back `delay` later with its initial keys.")
 CMAPSIM_FAULT(kServiceProcessStop, "service.process.stop", kStops, kRequests, 0,
-    "The service stops (SIGSTOP) when the nth request reaches it, before it carries the request out.")
+    "The service stops (SIGSTOP) when the nth request reaches it, before it carries the request out.",
+    .may_be_fair = false /* a client can only wait */)
 CMAPSIM_FAULT(kServiceProcessPause, "service.process.pause", kPauses, kRequests, CMAPSIM_F(kDelay),
     "The service stops when the nth request reaches it, and goes on `delay` later.")
 CMAPSIM_FAULT(kServiceMulticastRefuse, "service.multicast.refuse", kAnswers, kMulticasts, 0,
-    "The nth cpg_mcast_joined of a program returns CS_ERR_TRY_AGAIN, as while the real corosync synchronises.")
+    "The nth cpg_mcast_joined of a program returns CS_ERR_TRY_AGAIN, as while the real corosync synchronises.",
+    .weight = 100)
 
 // A program's calls of libcmap. These rows stay last, because generators pick from those above.
 CMAPSIM_FAULT(kLibcmapError, "libcmap.call.error", kFails, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kError),

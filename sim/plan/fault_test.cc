@@ -47,6 +47,18 @@ TEST(Fault, TheSentenceOfARowNamesExactlyItsFields) {
   }
 }
 
+// Without its values, a search would leave the fault out.
+TEST(Fault, ARowOfTheServiceListsItsErrnos) {
+  for (const FaultRow& row : FaultTable()) {
+    if (row.OfHost() || !row.Takes(FaultField::kErrno)) continue;
+    EXPECT_NE(row.checked.size(), 0U) << row.name;
+    for (const FaultRow::Values& values : {row.checked, row.fair, row.reported}) {
+      for (const int value : values)
+        EXPECT_EQ(std::ranges::count(row.swept, value), 1) << row.name << " " << value;
+    }
+  }
+}
+
 TEST(Fault, OnlyACallThatMovesBytesCanBeShort) {
   Fault fault;
   EXPECT_TRUE(ParseFaultName("host.recv.short", fault));

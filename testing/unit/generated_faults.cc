@@ -27,25 +27,6 @@ std::string TextOfFault(const Fault& fault) {
   return text;
 }
 
-// The weight that all variants of a row share. Errors and late replies weigh much, because each
-// request can meet them. The service's death weighs little, because it leaves little to test.
-int WeightOfFaultRow(const FaultRow& row) {
-  switch (row.kind) {
-    case FaultKind::kServiceReplyError:
-    case FaultKind::kHostSignal:
-      return 2000;
-    case FaultKind::kServiceReplyDelay:
-    case FaultKind::kHostErrno:
-      return 1200;
-    case FaultKind::kServiceProcessKill:
-    case FaultKind::kServiceMulticastRefuse:
-    case FaultKind::kHostClockJump:
-      return 100;
-    default:
-      return 500;
-  }
-}
-
 // A restart gets a shorter delay than other faults, because a client tries to connect again and
 // again while the service is away, which costs real time.
 Nanos LongestDelayOf(const FaultRow& row) {
@@ -68,7 +49,7 @@ struct GeneratedFaults {
       const int signal = row.kind == FaultKind::kHostSignal ? fault.number : 0;
       rows.push_back({.fault = texts.emplace_back(TextOfFault(fault)).c_str(),
                       .kind = static_cast<cmapsim_fault_kind>(GroupOf(row)),
-                      .weight = WeightOfFaultRow(row) / static_cast<int>(variants.size()),
+                      .weight = row.weight / static_cast<int>(variants.size()),
                       .longest_ns = LongestDelayOf(row),
                       .signal = signal,
                       .signal_flags = signal == kRestartingSignal ? SA_RESTART : 0,

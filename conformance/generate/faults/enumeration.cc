@@ -128,15 +128,20 @@ class Injections {
     }
   }
 
+  // Returns the values of the fault's `error` or `errno` to inject.
+  [[nodiscard]] std::vector<int32_t> AnswersOf(const FaultRow& row) const {
+    if (row.Takes(FaultField::kErrno)) return row.checked;
+    if (!row.Takes(FaultField::kError)) return {0};
+    return all() ? AllAnswers() : std::vector{*ParseCsError("CS_ERR_TRY_AGAIN")};
+  }
+
   void AddServiceFaults() {
-    const std::vector<int32_t> busy = {*ParseCsError("CS_ERR_TRY_AGAIN")};
-    for (const int32_t code : all() ? AllAnswers() : busy) {
-      AddAtEachOccurrence({.kind = FaultKind::kServiceReplyError, .number = code});
+    using enum FaultMeaning;
+    for (const FaultKind kind : ServiceFaults({kAnswers})) {
+      for (const int32_t number : AnswersOf(RowOf(kind)))
+        AddAtEachOccurrence({.kind = kind, .number = number});
     }
-    for (const int refusal : {EACCES, EAGAIN, ENOMEM, EMFILE}) {
-      AddAtEachOccurrence({.kind = FaultKind::kServiceAcceptRefuse, .number = refusal});
-    }
-    for (const FaultKind late : {FaultKind::kServiceReplyDelay, FaultKind::kServiceAcceptDelay}) {
+    for (const FaultKind late : ServiceFaults({kDelays})) {
       AddAtEachOccurrence({.kind = late, .delay_ns = kLongDelay});
       // Combine the signal with a delay, because the step waits only if the service is slow.
       AddSignals([&](Step handler) {
@@ -144,11 +149,15 @@ class Injections {
                             {std::move(handler), EmptySignal(5 * kMillisecond)});
       });
     }
-    AddAtEachOccurrence({.kind = FaultKind::kServiceConnectionClose});
+    const auto add = [this](FaultMeaning meaning, Nanos delay_ns) {
+      for (const FaultKind kind : ServiceFaults({meaning}))
+        AddAtEachOccurrence({.kind = kind, .delay_ns = delay_ns});
+    };
+    add(kCuts, 0);
     if (!all()) return;
-    AddAtEachOccurrence({.kind = FaultKind::kServiceProcessPause, .delay_ns = kLongDelay});
-    AddAtEachOccurrence({.kind = FaultKind::kServiceProcessKill});
-    AddAtEachOccurrence({.kind = FaultKind::kServiceProcessRestart, .delay_ns = kSecond});
+    add(kPauses, kLongDelay);
+    add(kKills, 0);
+    add(kRestarts, kSecond);
   }
 
   // The first or the last of the dispatch's events comes late, whether it was sent before the call

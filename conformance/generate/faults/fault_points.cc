@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <iterator>
 
 #include "conformance/generate/faults/injected_calls.h"
 #include "sim/plan/trace/trace.h"
@@ -12,6 +13,7 @@ namespace suite {
 namespace {
 
 using C = LibcCall;
+using M = FaultMeaning;
 using enum CallKind;
 
 class Chooser {
@@ -120,9 +122,8 @@ class Chooser {
 
   void ChooseDelay() {
     std::vector<Fault> faults;
-    for (const FaultKind kind : {FaultKind::kServiceReplyDelay, FaultKind::kServiceEventDelay,
-                                 FaultKind::kServiceAcceptDelay, FaultKind::kServiceProcessPause}) {
-      if (MayAdd(kind) && (kind != FaultKind::kServiceProcessPause || !HasOutage()))
+    for (const FaultKind kind : ServiceFaults({M::kDelays, M::kDelaysEvents, M::kPauses})) {
+      if (MayAdd(kind) && (MeaningOf(kind) != M::kPauses || !HasOutage()))
         faults.push_back({.kind = kind});
     }
     if (const std::vector<C> calls = CallsMadeAmong({kWaits, kReceives, kSends}); !calls.empty()) {
@@ -133,7 +134,8 @@ class Chooser {
     const bool of_host = fault.kind == FaultKind::kHostDelay;
     // Two delays are kept short in live runs: a late accept, during which a real daemon does
     // nothing else, and a delay of the client's own call, which looks like an endless wait.
-    const bool is_short = s_.live() && (of_host || fault.kind == FaultKind::kServiceAcceptDelay);
+    const bool is_short =
+        s_.live() && (of_host || RowOf(fault.kind).Delays(FaultCounts::kConnections));
     const bool is_long = !is_short && !of_host && s_.OneIn(16);
     fault.delay_ns = s_.AnyDelay(is_short ? 10 * kMillisecond : is_long ? kHour : 90 * kSecond);
     Add(fault);
@@ -152,28 +154,33 @@ class Chooser {
   // Adds a fault that closes the connection, or kills or restarts the service. Returns false if the
   // step makes no request, or if the plan's requests may fill the ring.
   bool ChooseConnectionLoss() {
-    if (!MayAdd(FaultKind::kServiceConnectionClose) || MayFillRing()) return false;
+    std::vector<FaultKind> ways = ServiceFaults({M::kCuts});
+    std::erase_if(ways, [this](FaultKind kind) { return !MayAdd(kind); });
+    if (ways.empty() || MayFillRing()) return false;
     // Kill a real daemon only seldom, because it starts slowly. Never kill it if the plan has
     // initial keys, because it would restart without them.
     const bool may_die = !HasOutage() && (!s_.live() || (!plan_.keys && s_.OneIn(4)));
-    const uint32_t way = may_die ? s_.Below(3) : 0;
-    if (way == 0) Add({.kind = FaultKind::kServiceConnectionClose});
-    if (way == 1) Add({.kind = FaultKind::kServiceProcessKill});
-    if (way == 2)
-      Add({.kind = FaultKind::kServiceProcessRestart, .delay_ns = s_.AnyDelay(90 * kSecond)});
+    if (may_die)
+      std::ranges::copy(ServiceFaults({M::kKills, M::kRestarts}), std::back_inserter(ways));
+    Fault fault = {.kind = ways.size() > 1 ? s_.Pick(ways) : ways.front()};
+    if (RowOf(fault.kind).Takes(FaultField::kDelay)) fault.delay_ns = s_.AnyDelay(90 * kSecond);
+    Add(fault);
     return true;
   }
 
   void ChooseError() {
     std::vector<Fault> faults;
-    if (MayAdd(FaultKind::kServiceReplyError)) {
-      const int32_t code =
-          AllAnswers()[s_.Below(s_.OneIn(2) ? AllAnswers().size() : kDispatchErrorCodes.size())];
-      faults.insert(faults.end(), 3, {.kind = FaultKind::kServiceReplyError, .number = code});
-    }
-    if (MayAdd(FaultKind::kServiceAcceptRefuse)) {
-      faults.push_back({.kind = FaultKind::kServiceAcceptRefuse,
-                        .number = s_.Pick({EACCES, EAGAIN, ENOMEM, EMFILE})});
+    for (const FaultKind kind : ServiceFaults({M::kAnswers})) {
+      if (!MayAdd(kind)) continue;
+      const FaultRow& row = RowOf(kind);
+      if (row.Takes(FaultField::kError)) {
+        const int32_t code =
+            AllAnswers()[s_.Below(s_.OneIn(2) ? AllAnswers().size() : kDispatchErrorCodes.size())];
+        faults.insert(faults.end(), 3, {.kind = kind, .number = code});
+      } else {
+        faults.push_back(
+            {.kind = kind, .number = row.Takes(FaultField::kErrno) ? s_.Pick(row.checked) : 0});
+      }
     }
     if (const std::vector<C> calls = CallsMadeAmong({kAllocates}); !calls.empty()) {
       faults.push_back({.kind = FaultKind::kHostErrno, .call = s_.Pick(calls), .number = ENOMEM});
@@ -227,6 +234,14 @@ std::optional<Rehearsal> RehearseSteps(const Plan& plan, size_t steps,
 ChosenFaults ChooseFault(Script& script, const Plan& plan, const AimedFault& aim,
                          const StepPoints& points) {
   return Chooser(script, plan, aim, points).Choose();
+}
+
+std::vector<FaultKind> ServiceFaults(std::initializer_list<FaultMeaning> meanings) {
+  std::vector<FaultKind> kinds;
+  for (const FaultRow& row : FaultTable()) {
+    if (!row.OfHost() && std::ranges::count(meanings, row.meaning) > 0) kinds.push_back(row.kind);
+  }
+  return kinds;
 }
 
 const std::vector<int32_t>& AllAnswers() {

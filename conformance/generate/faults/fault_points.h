@@ -6,6 +6,7 @@
 //   // host.poll.errno ENOMEM nth=3
 #pragma once
 
+#include <initializer_list>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -38,6 +39,9 @@ struct ChosenFaults {
 // Generates faults of the kind that `aim` asks for, at fault points of the aim's step.
 [[nodiscard]] ChosenFaults ChooseFault(Script& script, const Plan& plan, const AimedFault& aim,
                                        const StepPoints& points);
+
+// Returns the faults of the service that have one of these meanings, in the order of their table.
+[[nodiscard]] std::vector<FaultKind> ServiceFaults(std::initializer_list<FaultMeaning> meanings);
 
 // Returns each error that the service can answer. Those common to the manual pages come first.
 [[nodiscard]] const std::vector<int32_t>& AllAnswers();

@@ -189,7 +189,9 @@ void RelateOperations(History& history) {
   };
   history.beyond = static_cast<int32_t>(history.moments.size());
   history.stops = std::ranges::any_of(StepsById(plan), stops) ||
-                  std::ranges::count(plan.faults, FaultKind::kServiceProcessStop, &Fault::kind) > 0;
+                  std::ranges::any_of(plan.faults, [](const Fault& fault) {
+                    return MeaningOf(fault.kind) == FaultMeaning::kStops;
+                  });
   RelationFinder(history).Relate();
 }
 

@@ -13,20 +13,17 @@ enum class Use { kAnywhere, kOnlySweeps };
 
 struct FairRow {
   std::vector<LibcCall> calls;
-  std::vector<int> numbers;  // errnos, error codes or signals
+  std::vector<int> numbers;  // errnos or signals
   Use use = Use::kAnywhere;
   FaultKind kind = FaultKind::kHostErrno;
 };
 
+// The faults of calls; those of the service are in their rows of sim/plan/fault_table.inc.
 // Calls that have no errno in this table fail only by a mistake of the caller. Stored inputs of
 // fuzzers select faults by position, so read testing/fuzz/inputs/input_faults.h before a change.
 const std::vector<FairRow>& FairRows() {
   using C = LibcCall;
-  constexpr int kTryAgain = 6;  // in cs_error_t
-  constexpr int kNoMemory = 8;
   static const auto* const rows = new std::vector<FairRow>{
-      {{C::kCount}, {kTryAgain, kNoMemory}, Use::kAnywhere, FaultKind::kServiceReplyError},
-      {{C::kCount}, {EAGAIN, ENOMEM}, Use::kAnywhere, FaultKind::kServiceAcceptRefuse},
       // Only for sweeps, because libqb and the test's own code crash without memory.
       {{C::malloc, C::calloc, C::realloc, C::posix_memalign}, {ENOMEM}, Use::kOnlySweeps},
       {{C::mmap}, {ENOMEM}},
@@ -60,23 +57,16 @@ const std::vector<FairRow>& FairRows() {
 }  // namespace
 
 bool IsFair(const Fault& fault) {
-  switch (fault.kind) {
-    case FaultKind::kHostErrno:
-    case FaultKind::kServiceReplyError:
-    case FaultKind::kServiceAcceptRefuse:
-      return std::ranges::any_of(FairRows(), [&](const FairRow& row) {
-        return row.kind == fault.kind && std::ranges::count(row.calls, fault.call) > 0 &&
-               std::ranges::count(row.numbers, fault.number) > 0;
-      });
-    case FaultKind::kHostShort:
-    case FaultKind::kHostEnd:
-    case FaultKind::kHostReady:
-    // If a service is stopped for ever, a client can only wait, and is not to blame.
-    case FaultKind::kServiceProcessStop:
-      return false;
-    default:
-      return !RowOf(fault.kind).Lies() && !RowOf(fault.kind).OfLibcmap();
+  if (fault.kind == FaultKind::kHostErrno) {
+    return std::ranges::any_of(FairRows(), [&](const FairRow& row) {
+      return row.kind == fault.kind && std::ranges::count(row.calls, fault.call) > 0 &&
+             std::ranges::count(row.numbers, fault.number) > 0;
+    });
   }
+  const FaultRow& row = RowOf(fault.kind);
+  if (!row.may_be_fair || row.Lies() || row.OfLibcmap()) return false;
+  const bool has_value = row.Takes(FaultField::kErrno) || row.Takes(FaultField::kError);
+  return !has_value || std::ranges::count(row.fair, fault.number) > 0;
 }
 
 FaultGroup GroupOf(const FaultRow& row) {
@@ -90,6 +80,7 @@ FaultGroup GroupOf(const FaultRow& row) {
 std::vector<Fault> FaultsOfTests(FaultKind kind) {
   if (kind == FaultKind::kHostClockJump) return {{.kind = kind, .delay_ns = kHour}};
   std::vector<Fault> faults;
+  for (const int number : RowOf(kind).fair) faults.push_back({.kind = kind, .number = number});
   for (const FairRow& row : FairRows()) {
     if (row.kind != kind || row.use == Use::kOnlySweeps) continue;
     for (const LibcCall call : row.calls) {
