@@ -7,6 +7,7 @@
 #include <new>
 #include <string>
 
+#include "sim/core/invariant.h"
 #include "sim/host/process/interposers.h"
 #include "sim/injection/c_library.h"
 #include "testing/fuzz/client.h"

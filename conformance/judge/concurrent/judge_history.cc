@@ -1,7 +1,6 @@
 #include "conformance/judge/concurrent/judge_history.h"
 
 #include <algorithm>
-#include <cassert>
 #include <string>
 #include <utility>
 
@@ -12,6 +11,7 @@
 #include "conformance/judge/model/event_capacity.h"
 #include "conformance/judge/trace_lines.h"
 #include "conformance/spec/clause_ids.h"
+#include "sim/core/invariant.h"
 #include "sim/plan/occurrences.h"
 #include "sim/plan/operations.h"
 
@@ -556,8 +556,9 @@ class HistoryJudge {
 }  // namespace
 
 void JudgeHistory(Observations& observations, History& history, int32_t from, bool live) {
-  assert(history.ending);
-  assert(std::ranges::count(history.moments, Moment::Kind::kMisfit, &Moment::kind) == 0);
+  CheckInvariant(static_cast<bool>(history.ending), "a judged history has no ending");
+  CheckInvariant(std::ranges::count(history.moments, Moment::Kind::kMisfit, &Moment::kind) == 0,
+                 "a judged history has a line that does not fit its plan");
   RelateOperations(history);
   HistoryJudge(observations, history, from, live).Judge();
 }

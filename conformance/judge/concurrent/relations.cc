@@ -1,12 +1,12 @@
 #include "conformance/judge/concurrent/relations.h"
 
 #include <algorithm>
-#include <cassert>
 #include <map>
 #include <set>
 #include <string_view>
 #include <vector>
 
+#include "sim/core/invariant.h"
 #include "sim/plan/operations.h"
 
 namespace cmapsim {
@@ -220,7 +220,7 @@ const Operation* FinalizeBefore(const History& history, const Operation& call, i
 }
 
 bool KilledBefore(const History& history, const Operation& call, int32_t before) {
-  assert(call.connection);
+  CheckInvariant(static_cast<bool>(call.connection), "a judged call has no connection");
   const auto shows_close = [&](const Operation& request) {
     return request.connection == call.connection && request.returned < before &&
            request.hits.Has(FaultMeaning::kCuts) && request.result == "CS_ERR_LIBRARY" &&

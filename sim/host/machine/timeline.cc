@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/core/invariant.h"
+
 namespace cmapsim {
 inline namespace host {
 
@@ -17,6 +19,7 @@ void Timeline::BeginRun(const Plan& plan) {
 }
 
 void Timeline::MoveTo(Nanos until_ns) {
+  CheckInvariant(until_ns >= now_ns_, "virtual time has gone back");
   now_ns_ = until_ns;
   shared_.now_ns.store(now_ns_, std::memory_order_relaxed);
   for (; NextWake() <= now_ns_; wakes_.erase(wakes_.begin())) wakes_.front().second->Wake(POLLIN);
@@ -60,6 +63,7 @@ Nanos Timeline::ReadingStep() const {
   constexpr uint64_t kReadingsOfADoubling = 100;
   constexpr uint64_t kBusyCalls = 10'000;
   constexpr Nanos kLongestJump = kSecond;
+  if (now_ns_ > kForever - std::max(reading_ns_, kLongestJump)) return 0;  // time would overflow
   if (keeps_step_) return reading_ns_;
   const uint64_t busy = calls_.still / kBusyCalls;
   auto step = static_cast<uint64_t>(reading_ns_) * (busy * busy + 1);

@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/core/invariant.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/host/calls/real_calls.h"
@@ -100,10 +101,17 @@ class Worker {
   }
 
  private:
+  // What a case has left would change the trace of the next one.
+  void CheckCleanState() {
+    CheckInvariant(memory_.arena().live_blocks() == 0, "memory of the last case is left");
+    CheckInvariant(host_.descriptors().open_count() == 0, "a descriptor of the last case is left");
+  }
+
   void RunPlan(const Plan& plan, const RunRequest& request) {
     const cmap::KeyTable table = cmap::FirstKeysOf(plan);
     const std::function<void()> client = [&] { task_.Run(plan); };
     for (uint32_t i = 0; i < std::max(1U, request.repeat); ++i) {
+      CheckCleanState();
       task_.Reset();
       // A case may end inside the library, whose frames then stay poisoned for ASan.
       // NOLINTNEXTLINE(performance-no-int-to-ptr)
@@ -164,6 +172,11 @@ int Main(int argc, char** argv, StackMemory& stack) {
     static_cast<void>(command.Send("Ethe worker cannot map the trace"));
     return 2;
   }
+  g_on_internal_error = [](const char* message) {
+    SetClient(Caller::kHarness);
+    static_cast<void>(MessageChannel(kWorkerControlFd).Send(std::string("E") + message));
+    std::_Exit(2);
+  };
   RedirectOutput();
   DetachForkedChildren({{mapping, kTraceFileSize}}, kWorkerControlFd);
   RestoreSettings();

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/core/invariant.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/injection/caller.h"
@@ -12,6 +13,8 @@
 namespace cmapsim {
 inline namespace host {
 namespace {
+
+constexpr char kTwoTasksRun[] = "a task runs while another one has the turn";
 
 void RunDestructor(void (*destructor)(void*), void* object) {
   SetClient(Caller::kClient);
@@ -42,6 +45,7 @@ Tasks::Tasks() {
 Tasks::~Tasks() { Real().sem_destroy(&first().own_turn); }
 
 void Tasks::BeginRun() {
+  CheckInvariant(tasks_.size() == 1, "a task of the last case is left");
   ClientThread& me = first();
   me.thread = pthread_self();
   me.waiting = nullptr;
@@ -122,6 +126,7 @@ void* Tasks::ThreadMain(void* argument) {
 
 void Tasks::RunBody(ClientThread& me) {
   if (me.leave || setjmp(me.base) != 0) return;
+  CheckInvariant(current_ == &me, kTwoTasksRun);
   try {
     me.body();
   } catch (abi::__forced_unwind&) {  // pthread_exit
@@ -183,6 +188,7 @@ void Tasks::SwitchTo(ClientThread& next) {
   Real().sem_post(next.turn);
   AwaitPost(*me.turn);
   if (me.leave) longjmp(me.base, 1);
+  CheckInvariant(current_ == &me, kTwoTasksRun);
 }
 
 void Tasks::Leave() {

@@ -42,8 +42,36 @@ TEST_F(TasksTest, ATaskBeginsWithTheBlockedSignalsOfItsMaker) {
   const ClientThread& one = Create(1, [] {});
   EXPECT_EQ(one.blocked_signals, 5U);
   EXPECT_EQ(one.pending_signals.mask, 0U);
+  tasks_.EndOthers();
   tasks_.BeginRun();
   EXPECT_EQ(tasks_.current().blocked_signals, 0U);
+}
+
+using InvariantDeathTest = TasksTest;
+
+TEST_F(InvariantDeathTest, OneTaskRunsAtATime) {
+  const auto wake_without_switch = [this] {
+    ClientThread& one = Create(1, [] {});
+    sem_post(one.turn);
+    one.kept->AwaitEnd();
+  };
+  EXPECT_EXIT(wake_without_switch(), testing::ExitedWithCode(2), "internal error: a task runs");
+}
+
+TEST_F(InvariantDeathTest, ACaseBeginsWithOneTask) {
+  const auto begin_with_two = [this] {
+    Create(1, [] {});
+    tasks_.BeginRun();
+  };
+  EXPECT_EXIT(begin_with_two(), testing::ExitedWithCode(2), "internal error: a task of the last");
+}
+
+TEST_F(InvariantDeathTest, TimeNeverGoesBack) {
+  const auto go_back = [] {
+    TestHost& host = TestHost::Get();
+    host.Run([&] { host->time().AdvanceByWorkTo(-1); });
+  };
+  EXPECT_EXIT(go_back(), testing::ExitedWithCode(2), "internal error: virtual time has gone back");
 }
 
 TEST_F(TasksTest, EachHasItsOwnErrnoAndAStackAtItsOwnPlace) {

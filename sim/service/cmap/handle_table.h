@@ -11,11 +11,12 @@
 #pragma once
 
 #include <algorithm>
-#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <vector>
+
+#include "sim/core/invariant.h"
 
 namespace cmapsim::cmap {
 
@@ -61,9 +62,9 @@ class HandleTable {
 
   // Requires a handle for which Get returns a value.
   void Destroy(uint64_t handle) {
-    assert(Find(handle) != nullptr);
+    CheckInvariant(Find(handle) != nullptr, "the service has released an unknown handle");
     Slot& slot = *Find(handle);
-    assert(slot.references > 0);
+    CheckInvariant(slot.references > 0, "the service has released a handle too often");
     --slot.references;
     if (slot.references == 0) {
       slot = Slot{};

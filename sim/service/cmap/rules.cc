@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cassert>
 #include <cstring>
+
+#include "sim/core/invariant.h"
 
 namespace cmapsim::cmap {
 namespace {
@@ -78,7 +79,7 @@ void AdjustInteger(int32_t step, std::string& stored) {
     case 8:
       return Adjust<uint64_t>(step, stored);
     default:
-      assert(false);
+      FailInternally("the service has an integer of an unknown size");
   }
 }
 

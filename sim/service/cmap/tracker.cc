@@ -1,6 +1,6 @@
 #include "sim/service/cmap/tracker.h"
 
-#include <cassert>
+#include "sim/core/invariant.h"
 
 namespace cmapsim::cmap {
 namespace {
@@ -66,7 +66,7 @@ void TrackerTable::Remove(KeyTree& tree, TrackerId id) {
   if (tracker.previous == kUnlisted) return;
   // Look up the node by key: a split may have moved the tracker to another node since Add.
   const NodeId node_id = tracker.key.empty() ? kRootNode : tree.Find(tracker.key);
-  assert(node_id != kNoNode);
+  CheckInvariant(node_id != kNoNode, "a tracker of the service has no node");
   KeyNode& node = tree.Edit(node_id);
   (tracker.previous == kNoTracker ? node.first_tracker : At(tracker.previous).next) = tracker.next;
   (tracker.next == kNoTracker ? node.last_tracker : At(tracker.next).previous) = tracker.previous;

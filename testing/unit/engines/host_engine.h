@@ -26,6 +26,8 @@ class HostEngine : public TestEngine {
   virtual void Run(const std::function<void()>& client) = 0;
   // What the run has needed a world for, such as "fork". Empty: nothing.
   [[nodiscard]] virtual std::string_view Lacking() = 0;
+  // The message of a broken invariant, if that has ended the run.
+  [[nodiscard]] virtual std::string_view InternalError() = 0;
   // The number of interposed calls so far.
   [[nodiscard]] virtual uint64_t CountCalls() = 0;
   // Allows system calls on a real descriptor that the harness has opened in this run.

@@ -197,6 +197,7 @@ ErrorOr<BodyEnd> RunHosted(void (*body)(void* context), void* context, std::stri
   if (!has_ended) kill(child, SIGKILL);
   BodyEnd end;
   TEMP_FAILURE_RETRY(waitpid(child, &end.status, 0));
+  if (!engine.InternalError().empty()) RefuseTests(std::string(engine.InternalError()));
   end.errors = errors.Read();
   end.trace = TraceWithEnding(engine, end.status);
   end.ending = RunEnding::Parse(EndingOf(end.trace)->words);

@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/invariant.h"
 #include "sim/core/text.h"
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
@@ -38,6 +39,7 @@ namespace {
 struct SharedRun {
   SharedState state;
   std::array<char, 128> lacking;
+  std::array<char, 256> internal_error;
   std::array<char, size_t{64} << 20> trace;
 };
 
@@ -48,6 +50,13 @@ constinit SharedRun* g_shared_run = nullptr;
   auto& text = g_shared_run->lacking;
   text[lacking.copy(text.data(), text.size() - 1)] = '\0';
   _exit(0);
+}
+
+void ExitWithInternalError(const char* message) {
+  SetClient(Caller::kHarness);
+  auto& text = g_shared_run->internal_error;
+  std::string_view(message).copy(text.data(), text.size() - 1);
+  _exit(2);
 }
 
 // The virtual host sees no allocations and no other processes. So it also counts fewer calls than a
@@ -100,6 +109,7 @@ class VirtualHostEngine final : public HostEngine {
   }
   void Run(const std::function<void()>& client) override;
   std::string_view Lacking() override { return g_shared_run->lacking.data(); }
+  std::string_view InternalError() override { return g_shared_run->internal_error.data(); }
   uint64_t CountCalls() override { return g_shared_run->state.calls; }
   void AllowDescriptor(int fd) override { host_.descriptors().NoteSystemCall(fd, true); }
   void CheckRead(int fd) override { RequireExactCall({SYS_read, {fd}}); }
@@ -153,6 +163,7 @@ class VirtualHostEngine final : public HostEngine {
 void VirtualHostEngine::Run(const std::function<void()>& client) {
   if (!WatchThisThread(ClientCode::kFuzzTarget))
     ExitForWorld("a watch on its system calls, which takes Linux 5.11");
+  g_on_internal_error = &ExitWithInternalError;
   OnWatchedCallOfClient(&RequireExactCall);
   AllowDescriptor(STDIN_FILENO);  // libqb closes it if it cannot make its socket
   BeginLibcmapCalls(trace_, 0);

@@ -1,9 +1,9 @@
 #include "sim/service/cmap/configuration/totem_settings.h"
 
 #include <algorithm>
-#include <cassert>
 #include <iterator>
 
+#include "sim/core/invariant.h"
 #include "sim/service/cmap/rules.h"
 
 namespace cmapsim::cmap {
@@ -67,7 +67,7 @@ uint32_t NumberNamed(std::string_view name, const std::vector<TotemSetting>& set
   const auto at = std::find_if(settings.rbegin(), settings.rend(), [name](const TotemSetting& s) {
     return std::string_view(s.key).substr(kRuntime.size()) == name;
   });
-  assert(at != settings.rend());
+  CheckInvariant(at != settings.rend(), "a setting of totem is missing");
   return NumberOf(at->value.bytes);
 }
 
