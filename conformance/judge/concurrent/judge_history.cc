@@ -231,7 +231,7 @@ class HistoryJudge {
     if (lost_) return;
     if (!moment.tracker) {
       return Departs(id::cmap_track_add_user_data, "unknown", dispatch,
-                     "a callback with unknown user data");
+                     "a callback with the user data of no tracker");
     }
     const bool right = worlds_.ApplyEvent(
         [&](Linearization& world) {

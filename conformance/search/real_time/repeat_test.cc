@@ -106,6 +106,25 @@ TEST_F(Repeats, HardEvidenceFailsAtFirstSight) {
   EXPECT_EQ(Of(0).result.detail, "crash SIGSEGV; failed again in 0 of 3 repetitions");
 }
 
+TEST_F(Repeats, HardEvidenceIsSeenAgainOnlyWithItsClauseAndOutcome) {
+  const Observation crash = Seen(kClause, Conformity::kDeparts, "crash SIGSEGV");
+  const Observation later[] = {Seen("test.other", Conformity::kDeparts, "crash SIGSEGV"),
+                               Seen(kClause, Conformity::kDeparts, "crash SIGABRT"), crash};
+  See(0, 1, crash);
+  Repeat([&](int run) {
+    seen_ = later[run];
+    return true;
+  });
+  EXPECT_EQ(Of(0).result.detail, "crash SIGSEGV; failed again in 1 of 3 repetitions");
+}
+
+TEST_F(Repeats, EvidenceOfTimeIsConfirmedByAFailureOfAnyClause) {
+  See(0, 1, seen_);
+  seen_.clause = "test.other";
+  Repeat([](int) { return true; });
+  EXPECT_EQ(Of(0).result.verdict, Verdict::kFail);
+}
+
 TEST_F(Repeats, FailuresThatCannotBeRepeatedAreFlaky) {
   See(0, 1, seen_);
   MarkUnrepeatedAsFlaky(jobs_);

@@ -34,6 +34,41 @@ TEST(ArenaTest, ACaseSeesNothingOfTheOneBefore) {
   EXPECT_TRUE(All(large, 300'000, 0));
 }
 
+// A library that reads beyond its block must not find the data of an earlier case.
+TEST(ArenaTest, ResetClearsAllMemoryThatWasUsed) {
+  Arena arena;
+  // A small block, a large one, and one that is returned to Linux.
+  for (const size_t size : {5000, 300'000, 3'000'000}) {
+    void* const block = std::memset(arena.Allocate(size), 0x11, size);
+    arena.Reset();
+    EXPECT_TRUE(All(block, size, 0)) << size;
+  }
+  void* const zeroed = arena.AllocateZeroed(300'000);
+  ASSERT_TRUE(arena.OnWrite(zeroed));
+  std::memset(zeroed, 0x11, 300'000);
+  arena.Reset();
+  EXPECT_EQ(arena.AllocateZeroed(300'000), zeroed);
+  EXPECT_TRUE(All(zeroed, 300'000, 0));
+  EXPECT_TRUE(arena.OnWrite(zeroed)) << "it is write-protected again";
+}
+
+TEST(ArenaTest, ResetForgetsFreedBlocks) {
+  Arena arena;
+  for (const size_t size : {100, 300'000}) {
+    void* const first = arena.Allocate(size);
+    void* const listed = arena.Allocate(size);
+    void* const quarantined = arena.Allocate(size);
+    arena.Free(listed);
+    arena.EndQuarantine();
+    arena.Free(quarantined);
+    arena.Reset();
+    EXPECT_EQ(arena.live_blocks() + arena.live_bytes(), 0U);
+    arena.EndQuarantine();
+    EXPECT_EQ(arena.Allocate(size), first) << size;
+    arena.Reset();
+  }
+}
+
 TEST(ArenaTest, ZeroedIsZeroAlsoWhenABlockIsUsedAgain) {
   Arena arena;
   void* block = arena.Allocate(500);
