@@ -11,11 +11,13 @@
 #include <string>
 #include <vector>
 
+#include "conformance/judge/history.h"
 #include "conformance/judge/judge.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/simulated/test_support.h"
 #include "conformance/written/error_codes.h"
+#include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
 inline namespace written {
@@ -64,8 +66,17 @@ TEST_P(ErrorPlans, MakeTheirFunctionsReturnTheirCodes) {
     SCOPED_TRACE(one.plan + ": " + one.detail);
     if (one.plan.ends_with("/cmap_dispatch.CS_ERR_INTERRUPT.yaml")) {
       // corosync's library continues to wait after a real signal, so the code is not seen.
-      EXPECT_TRUE(one.detail.ends_with("The library returns CS_OK, which is right too."));
-      EXPECT_NE(TraceOf(*target_, ReadPlan(one.plan)).find(" ! 0 signal="), std::string::npos);
+      EXPECT_FALSE(one.seen.has_value());
+      EXPECT_FALSE(one.skipped);
+      const Plan plan = ReadPlan(one.plan);
+      const std::string trace = TraceOf(*target_, plan);
+      const auto events = ParseTrace(trace);
+      ASSERT_TRUE(events.has_value()) << trace;
+      EXPECT_NE(std::ranges::find(*events, '!', &TraceEvent::mark), events->end()) << trace;
+      const auto operations = ReadHistory(PlanSteps(plan), plan.faults, *events).operations;
+      const auto dispatch =
+          operations.Last([](const Operation& call) { return call.step->op == Op::kDispatch; });
+      EXPECT_TRUE(dispatch && operations[dispatch].Ok()) << trace;
       continue;
     }
     ASSERT_TRUE(one.seen.has_value());
