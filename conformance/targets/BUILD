@@ -11,6 +11,9 @@ SHIM = glob(["shim/*.cc"])
 
 LIVE_WORKER = ["live/live_worker.cc"]
 
+# Only tests measure what a case costs.
+CASE_COST = ["simulated/case_cost.cc"]
+
 # For a library that takes the other functions from the genuine one, and calls none of them by its
 # name.
 WITH_GENUINE = [
@@ -44,7 +47,7 @@ cc_component(
         "live/live_faults.cc",
         "live/live_target.cc",
     ],
-    without = SHIM + LIVE_WORKER + TEST_LIBRARIES.keys(),
+    without = SHIM + LIVE_WORKER + CASE_COST + TEST_LIBRARIES.keys(),
     deps = [
         "//sim/host",
         "//sim/preload/driver",
@@ -124,7 +127,7 @@ cc_component_tests(
             "srcs": glob(
                 ["simulated/*_test.cc"],
                 exclude = ["simulated/simulated_target_test.cc"],
-            ),
+            ) + CASE_COST,
             "data": SIMULATED + [
                 ":event_loop_library.so",
                 ":raw_call_library.so",
