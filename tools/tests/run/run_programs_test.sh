@@ -56,6 +56,11 @@ compiled jthread g++ -std=c++20 $others/jthread.cc -pthread && same 'C++20: std:
 compiled rust rustc $others/threads.rs && same 'Rust: std::thread' "$work/rust"
 compiled qb cc $others/qb_loop.c -lqb && same "libqb's loop" "$work/qb"
 compiled qb_server cc $others/qb_server.c -lqb -pthread && same "libqb's server" "$work/qb_server"
+# tools/setup installs these two, so an error of the compiler fails the test.
+for loop in uv event; do
+  ends 0 cc "$others/${loop}_loop.c" "-l$loop" -o "$work/$loop"
+  same "lib$loop" "$work/$loop"
+done
 read -ra glib < <(pkg-config --cflags --libs glib-2.0 2>/dev/null)
 compiled glib cc $others/glib_loop.c "${glib[@]}" && same GLib "$work/glib"
 if [[ -x /usr/bin/python3 ]]; then
