@@ -157,7 +157,6 @@ cc_test(
         "//:fixtures/example_workspace/client/quota.c",
         "//:fixtures/example_workspace/client/quota.h",
     ],
-    env = {"RC_PARAMS": "seed=1"},
     # RapidCheck is a static library.
     linkstatic = 1,
     tags = NO_SANITIZER,

@@ -17,6 +17,13 @@ command_path(
     visibility = ["//tools:__pkg__"],
 )
 
+cc_library(
+    name = "default_seed",
+    srcs = ["default_seed.cc"],
+    visibility = ["//visibility:public"],
+    alwayslink = 1,
+)
+
 # --- The standard library's headers, precompiled: precompiled.bzl uses them ---
 
 config_setting(

@@ -84,8 +84,8 @@ def cc_interposing_library(name, archives = [], deps = [], **kwargs):
         **kwargs
     )
 
-def cc_test(name, **kwargs):
-    _quick(_cc_test, name, "standard_test", **kwargs)
+def cc_test(name, deps = [], **kwargs):
+    _quick(_cc_test, name, "standard_test", deps = deps + [str(Label("//tools/bazel:default_seed"))], **kwargs)
 
 def cc_component(name, without = [], srcs = [], hdrs = [], **kwargs):
     """One cc_library of all sources in this directory and its subdirectories, except the tests.
