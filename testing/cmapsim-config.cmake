@@ -1,5 +1,20 @@
 # What find_package(cmapsim) defines: docs/guides/install.md, "In the tests of your project".
 
+# Each imported target is a component.
+foreach(_cmapsim_component IN LISTS cmapsim_FIND_COMPONENTS)
+  if(_cmapsim_component MATCHES "^(cmapsim|test|fuzz|fuzz_main)$")
+    set(cmapsim_${_cmapsim_component}_FOUND TRUE)
+  else()
+    set(cmapsim_${_cmapsim_component}_FOUND FALSE)
+    if(cmapsim_FIND_REQUIRED_${_cmapsim_component})
+      set(cmapsim_FOUND FALSE)
+      set(cmapsim_NOT_FOUND_MESSAGE
+        "unknown component ${_cmapsim_component} (expected cmapsim, test, fuzz or fuzz_main)")
+      return()
+    endif()
+  endif()
+endforeach()
+
 # The prefix is found from this file, so that an installation can be moved.
 get_filename_component(_cmapsim_prefix "${CMAKE_CURRENT_LIST_DIR}" REALPATH)
 get_filename_component(_cmapsim_prefix "${_cmapsim_prefix}/../../.." ABSOLUTE)

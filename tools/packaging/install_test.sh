@@ -126,6 +126,25 @@ try clang example_workspace/program 'make CC=cmapsim-cc LDLIBS=-lcmap nodes; ./n
 try automake example_project 'autoreconf --install; ./configure --quiet; make check' '^# PASS:  2$'
 try cmake example_project 'cmake -B build; cmake --build build; ctest --test-dir build' '^100% tests passed.* out of 2$'
 try meson example_project 'meson setup build; meson test -C build' '^Ok: *2 *$'
+if command -v cmake >/dev/null; then
+  version=$(cmapsim --version | cut -d ' ' -f 2)
+  mkdir requests
+  # shellcheck disable=SC2016 # for CMake
+  {
+    echo 'cmake_minimum_required(VERSION 3.19)
+      project(requests NONE)
+      function(expect expected)
+        find_package(cmapsim ${ARGN} QUIET PATHS "'"$prefix"'" NO_DEFAULT_PATH)
+        if((expected AND NOT cmapsim_FOUND) OR (cmapsim_FOUND AND NOT expected))
+          message(SEND_ERROR "${ARGN}: expected ${expected}")
+        endif()
+      endfunction()'
+    printf 'expect(TRUE %s)\n' 0.1 "0.1...$version" '0.1...<99' "$version EXACT" \
+      'COMPONENTS test fuzz' 'OPTIONAL_COMPONENTS other'
+    printf 'expect(FALSE %s)\n' 99 "0.1...<$version" 0.1...0.10 98...99 '0.1 EXACT' 'COMPONENTS test other'
+  } >requests/CMakeLists.txt
+  ends 0 cmake -S requests -B requests/build
+fi
 # Without cmapsim the test finds no corosync.
 if [[ -e automake/Makefile ]]; then
   (cd automake && make check LOG_COMPILER= TESTS=fresh_corosync_test >"$work/out" 2>&1) &&
