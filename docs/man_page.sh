@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Writes the man page of cmapsim to standard output, from the help texts of the command: man_page.sh
-# CMAPSIM
+# Writes the man page of a command to standard output: man_page.sh CMAPSIM [COMMAND]
+#
+# The options come from the help texts. cmap_test must be in the directory of CMAPSIM.
 set -euo pipefail
 
 cmapsim=$1
@@ -49,33 +50,97 @@ format() {
     END { if (verbatim) print ".fi" }'
 }
 
-overview=$("$cmapsim" help)
-version=$("$cmapsim" --version)
-
-cat <<HEAD
-.\\" Made from the help texts by docs/man_page.sh: edit those.
-.TH CMAPSIM 1 "" "$version" "User Commands"
+# begin NAMES SUMMARY ARGUMENTS
+begin() {
+  local name=${1%%,*}
+  cat <<END
+.\\" Made by cmapsim's man_page.sh: edit that script, or the help texts.
+.TH ${name^^} 1 "" "$("$cmapsim" --version)" "User Commands"
 .SH NAME
-cmapsim \\- deterministic simulator of corosync's CMAP service, and conformance harness
+$1 \\- $2
 .SH SYNOPSIS
-.B cmapsim
-.I COMMAND
-[\\fIOPTION\\fR]...
+.B $name
+$3
 .SH DESCRIPTION
-HEAD
-format <<<"cmapsim is ${overview#cmapsim: }"
-echo .SH COMMANDS
-while read -r command; do
-  printf '.SS "cmapsim %s"\n' "$command"
-  "$cmapsim" help "$command" | format | sed -e 's/^\.SS \(.*\)/.PP\n\\fI\1\\fR/'
-done < <(sed -n '/^Subcommands:/,/^$/s/^  \([a-z]*\) .*/\1/p' <<<"$overview")
-cat <<'TAIL'
+END
+}
+
+page_of_cmapsim() {
+  local overview command
+  overview=$("$cmapsim" help)
+  begin cmapsim "deterministic simulator of corosync's CMAP service, and conformance harness" \
+    '\fICOMMAND\fR [\fIOPTION\fR]...'
+  format <<<"cmapsim is ${overview#cmapsim: }"
+  echo .SH COMMANDS
+  while read -r command; do
+    printf '.SS "cmapsim %s"\n' "$command"
+    "$cmapsim" help "$command" | format | sed -e 's/^\.SS \(.*\)/.PP\n\\fI\1\\fR/'
+  done < <(sed -n '/^Subcommands:/,/^$/s/^  \([a-z]*\) .*/\1/p' <<<"$overview")
+  cat <<'END'
 .SH FILES
 .TP
 .I cmapsim\-findings/
 Plans and traces of findings, in the current directory.
 .SH "SEE ALSO"
+.BR cmap_test (1),
+.BR cmapsim\-cc (1),
 .BR cmap_overview (3),
 .BR cmap_keys (7),
 .BR corosync (8)
-TAIL
+END
+}
+
+page_of_cmap_test() {
+  begin cmap_test 'test a libcmap and a corosync with GoogleTest' '[\fIOPTION\fR]...'
+  cat <<'END'
+cmap_test runs the conformance suite of
+.BR cmapsim (1)
+as tests of GoogleTest.
+It takes the flags of GoogleTest, such as \fB\-\-gtest_filter\fR, and the options below.
+END
+  "${cmapsim%/*}/cmap_test" --help | sed -n '/^Options:$/,$p' | format
+  cat <<'END'
+.SH ENVIRONMENT
+.TP
+.B RC_PARAMS
+The seed and the number of cases of each property, as in "seed=7 max_success=1000".
+.SH "EXIT STATUS"
+0 if the library and the daemon conform, 1 if one of them breaks a promise, and 2 after a usage
+error or an incomplete test.
+.SH "SEE ALSO"
+.BR cmapsim (1),
+and \fIdocs/guides/googletest.md\fR in cmapsim's documentation.
+END
+}
+
+page_of_compilers() {
+  begin 'cmapsim-cc, cmapsim-c++' 'compile a client of CMAP into a fuzzer' '[\fIARGUMENT\fR]...'
+  cat <<'END'
+cmapsim\-cc and cmapsim\-c++ take the arguments of
+.BR clang (1)
+and clang++.
+They build an unchanged program with AddressSanitizer, and link it with a fuzzing engine and a
+simulated corosync.
+The fuzzer's inputs choose the CMAP keys that the program reads, and the faults that it gets.
+.SH ENVIRONMENT
+.TP
+.B CMAPSIM_FUZZ_ENGINE
+The engine: \fBlibfuzzer\fR, which is the default, or \fBafl\fR for AFL++.
+.SH EXAMPLES
+.nf
+make CC=cmapsim\-cc CXX=cmapsim\-c++
+\&./program \-max_total_time=60
+.fi
+.SH "SEE ALSO"
+.BR cmapsim (1),
+and \fIdocs/guides/fuzzing.md\fR in cmapsim's documentation, which has the variables that a fuzzer
+reads.
+END
+}
+
+case ${2-cmapsim} in
+  cmapsim) page_of_cmapsim ;;
+  cmap_test) page_of_cmap_test ;;
+  cmapsim-cc) page_of_compilers ;;
+  *) echo "man_page.sh: $2: unknown command" >&2 && exit 2 ;;
+esac

@@ -98,6 +98,7 @@ sh_test(
         "fresh_root.sh",
         "in_root.sh",
         "launcher.sh",
+        "lintian-overrides",
         ":installed",
         "//tools:cmapsim",
         "//tools:package",

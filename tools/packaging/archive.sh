@@ -7,7 +7,7 @@ prefix=$1
 own=$prefix/lib/cmapsim
 libraries=$own/libraries
 licences=$prefix/share/doc/cmapsim/licences
-mkdir "$libraries" "$licences"
+mkdir -p "$libraries" "$licences"
 
 # The libraries that a program needs and that not every system has, as paths.
 needed() {
@@ -32,11 +32,6 @@ for program in "${programs[@]}"; do
     } >"$licences/$package"
   done
   patchelf --set-rpath "\$ORIGIN/$(realpath --relative-to="${program%/*}" "$libraries")" "$program"
-done
-
-# These are linked statically.
-for package in libarchive-dev libexpat1-dev libgtest-dev libssl-dev libyaml-cpp-dev; do
-  cp "/usr/share/doc/$package/copyright" "$licences/${package%-dev}"
 done
 
 # The latest version of the system's symbols with this name that any file needs.

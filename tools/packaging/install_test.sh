@@ -83,6 +83,12 @@ else
   echo 'SKIPPED serve, check --service=corosync: no corosync; install the package corosync'
 fi
 
+test_case 'each command has a manual page'
+for command in "$prefix"/bin/*; do
+  has_line 0 '^.SH NAME' cat "$prefix/share/man/man1/${command##*/}.1"
+done
+has_line 0 'transport' cat "$prefix/share/man/man1/cmap_test.1"
+
 test_case 'installed documents have no dead links'
 while IFS=: read -r document target; do
   [[ -e $(dirname "$document")/$target ]] || fail "$document: no $target"

@@ -18,6 +18,10 @@ deb=$(tools/package "$work") || exit 1
 for needed in libcmap4 libdw1 libseccomp2 libyaml-cpp0.7; do
   [[ $(dpkg-deb --field "$deb" Depends) == *"$needed"* ]] || fail "the package does not depend on $needed"
 done
+listing=$(dpkg-deb --contents "$deb")
+for file in licences/lib{archive,expat1,gtest,rapidcheck,ssl,yaml-cpp} man1/{cmap_test,cmapsim{,-cc,-c++}}.1.gz; do
+  [[ $listing == *"/$file"* ]] || fail "the package has no $file"
+done
 if command -v lintian >/dev/null; then
   lintian --allow-root --fail-on error,warning "$deb" || fail 'lintian complains'
 else
