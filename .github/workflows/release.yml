@@ -13,13 +13,13 @@ jobs:
       - run: |
           apt-get update
           apt-get install --yes --no-install-recommends ca-certificates dpkg-dev git patchelf
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - run: |
           git config --global --add safe.directory "$PWD"
           mkdir /tmp/packages
           tools/package --archive /tmp/packages
           tools/package /tmp/packages
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: /tmp/packages
@@ -32,7 +32,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: packages
       - run: |

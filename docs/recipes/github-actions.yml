@@ -14,7 +14,7 @@ jobs:
     container: debian:12
     steps:
       - id: cache
-        uses: actions/cache@v4
+        uses: actions/cache@v5
         with:
           path: cmapsim-archive
           key: cmapsim-${{ env.CMAPSIM_REVISION }}
@@ -27,7 +27,7 @@ jobs:
           mkdir -p cmapsim-archive
           /tmp/cmapsim/tools/package --archive cmapsim-archive
           cp /tmp/cmapsim/docs/recipes/ci_job.sh cmapsim-archive/
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: cmapsim-archive
           path: cmapsim-archive
@@ -41,7 +41,7 @@ jobs:
           apt-get update
           apt-get install --yes --no-install-recommends autoconf automake ca-certificates gcc git \
             libc6-dev libknet-dev libqb-dev libtool make pkg-config zlib1g-dev
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # corosync takes its version from the tags
       - name: Build corosync
@@ -50,14 +50,14 @@ jobs:
           ./autogen.sh
           ./configure
           make -j"$(nproc)"
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: cmapsim-archive
           path: cmapsim-archive
       - run: sh cmapsim-archive/ci_job.sh cmapsim-archive/cmapsim-*.tar.gz .
       # check.xml is the JUnit file, and report.html the report.
       - if: always()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: cmapsim-results
           path: cmapsim-results
