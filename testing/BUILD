@@ -1,5 +1,5 @@
 # This directory has what users' unit tests and fuzz targets link. include/ has the public headers,
-# unit/ and fuzz/ the libraries that run them, and cc/ the compiler cmapsim-cc.
+# unit/ and fuzz/ the libraries that run them, cc/ the compiler cmapsim-cc, and tests/ their tests.
 
 load("@rules_cc//cc:defs.bzl", "cc_binary", "cc_library")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
@@ -100,11 +100,11 @@ filegroup(
 [sh_test(
     name = name,
     size = size,
-    srcs = [name + ".sh"],
+    srcs = ["tests/{}.sh".format(name)],
     data = [
-        "cc_testing.sh",
         "cmapsim-fuzz.pc.in",
-        "fuzz_testing.sh",
+        "tests/cc_testing.sh",
+        "tests/fuzz_testing.sh",
         ":fuzz_files",
         "//:fuzz_example",
         "//fixtures/fuzz",
@@ -136,10 +136,10 @@ cc_test(
     name = "service_test",
     size = "small",
     srcs = [
-        "cluster_test.cc",
-        "on_call_test.cc",
-        "report_test.cc",
-        "service_test.cc",
+        "tests/cluster_test.cc",
+        "tests/on_call_test.cc",
+        "tests/report_test.cc",
+        "tests/service_test.cc",
     ],
     tags = NO_SANITIZER,
     deps = [
@@ -153,7 +153,7 @@ cc_test(
     name = "property_test",
     size = "small",
     srcs = [
-        "property_test.cc",
+        "tests/property_test.cc",
         "//:fixtures/example_workspace/client/quota.c",
         "//:fixtures/example_workspace/client/quota.h",
     ],
@@ -171,7 +171,7 @@ cc_test(
 cc_test(
     name = "engines_test",
     size = "small",
-    srcs = ["engines_test.cc"],
+    srcs = ["tests/engines_test.cc"],
     linkstatic = 1,
     tags = NO_SANITIZER,
     deps = [
@@ -185,7 +185,7 @@ cc_test(
 sh_test(
     name = "property_in_worlds_test",
     size = "small",
-    srcs = ["property_in_worlds_test.sh"],
+    srcs = ["tests/property_in_worlds_test.sh"],
     data = [
         ":property_test",
         "//tools/tests:run_testing.sh",
@@ -196,7 +196,7 @@ sh_test(
 cc_binary(
     name = "bad_bodies",
     testonly = 1,
-    srcs = ["bad_bodies.cc"],
+    srcs = ["tests/bad_bodies.cc"],
     deps = [
         ":testing",
         "@system//:cmap",
@@ -209,7 +209,7 @@ cc_binary(
 cc_binary(
     name = "real_corosync_tests",
     testonly = 1,
-    srcs = ["real_corosync_test.cc"],
+    srcs = ["tests/real_corosync_test.cc"],
     deps = [
         ":testing",
         "@system//:cmap",
@@ -220,7 +220,7 @@ cc_binary(
 sh_test(
     name = "real_corosync_test",
     size = "small",
-    srcs = ["real_corosync_test.sh"],
+    srcs = ["tests/real_corosync_test.sh"],
     data = [
         ":real_corosync_tests",
         "//tools:cmapsim",
@@ -237,8 +237,8 @@ filegroup(
 sh_test(
     name = "frameworks_test",
     size = "small",
-    srcs = ["frameworks_test.sh"],
-    data = glob(["frameworks/*"]) + [
+    srcs = ["tests/frameworks_test.sh"],
+    data = glob(["tests/frameworks/*"]) + [
         ":library_file",
         "//testing/include:header_files",
         "//tools:cmapsim",
@@ -250,9 +250,9 @@ sh_test(
 sh_test(
     name = "bad_bodies_test",
     size = "small",
-    srcs = ["bad_bodies_test.sh"],
+    srcs = ["tests/bad_bodies_test.sh"],
     data = [
-        "bad_bodies.cc",
+        "tests/bad_bodies.cc",
         ":bad_bodies",
         "//tools/tests:run_testing.sh",
     ],

@@ -212,7 +212,7 @@ TEST(FaultPlans, ThereIsOneForEveryRowOfTheTable) {
   }
   for (const FaultRow& row : FaultTable()) {
     if (row.counts == FaultCounts::kMulticasts) continue;  // no step of a plan multicasts
-    if (row.OfLibcmap()) continue;  // they hit only programs: see testing/on_call_test.cc
+    if (row.OfLibcmap()) continue;  // they hit only programs: see testing/tests/on_call_test.cc
     EXPECT_TRUE(shown.contains(row.kind))
         << row.name << " has no plan; write " << kDirectory << "/" << row.name << ".yaml";
   }

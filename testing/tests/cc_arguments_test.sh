@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests that cmapsim-cc reads its arguments as clang does, and what it does with unusual links.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 cp "$from/indirect.c" .
 

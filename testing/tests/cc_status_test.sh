@@ -2,8 +2,8 @@
 # Tests that the status of a fuzzer of cmapsim-cc is true: a right program is not blamed, and
 # nothing passes without evidence.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 # The symbolizer would take most of the time.
 export ASAN_OPTIONS=symbolize=0

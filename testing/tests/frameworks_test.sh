@@ -7,7 +7,7 @@ source tools/tests/run_testing.sh
 library=$(find -L testing -name libcmapsim_test.a | head -n 1)
 
 compile() { # NAME LIBRARY...
-  gcc -Wall -Wextra -Werror -Itesting/include "testing/frameworks/$1.c" "$library" \
+  gcc -Wall -Wextra -Werror -Itesting/include "testing/tests/frameworks/$1.c" "$library" \
     -o "$TEST_TMPDIR/$1" "${@:2}" -lcmap -ldl
 }
 says() { # STATUS NAME TEXT...
@@ -16,7 +16,7 @@ says() { # STATUS NAME TEXT...
   for text in "${@:3}"; do prints "$text"; done
 }
 at() { # NAME CODE: its place
-  echo "$1.c:$(grep -nF "$2" "testing/frameworks/$1.c" | head -n 1 | cut -d: -f1)"
+  echo "$1.c:$(grep -nF "$2" "testing/tests/frameworks/$1.c" | head -n 1 | cut -d: -f1)"
 }
 has() { gcc -E -include "$1" -x c /dev/null >/dev/null 2>&1; }
 
@@ -25,13 +25,13 @@ compile plain || exit 1
 says 1 plain "$(at plain 'value ==')"': expected: value == *(const uint32_t *)expected' '= finished'
 
 test_case 'GoogleTest'
-g++ -std=c++14 -Itesting/include testing/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
+g++ -std=c++14 -Itesting/include testing/tests/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'
 
-g++ -Itesting/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/late" -lgtest_main -lgtest || exit 1
+g++ -Itesting/include testing/tests/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/late" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 1 late '[  PASSED  ] 1 test' '[  SKIPPED ] Late.Skips' '[  FAILED  ] Late.Fails' \
   'the failure is fatal' 'the statement has not run'
-g++ -DOWN_NAME -Itesting/include testing/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
+g++ -DOWN_NAME -Itesting/include testing/tests/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
 says 0 own_name
 
 test_case "newer versions of Bazel give cmapsim's directory another name"

@@ -25,7 +25,7 @@ says() { # TEST RESULT TEXT...
   [[ $said == *"[  $2 ] Bad.$1 "* ]] || fail "$1: expected $2" "$said"
   for text in "${@:3}"; do must_have 'in its output' "$said" "$text"; done
 }
-line_of() { grep -n "$1" testing/bad_bodies.cc | head -n 1 | cut -d: -f1; }
+line_of() { grep -n "$1" testing/tests/bad_bodies.cc | head -n 1 | cut -d: -f1; }
 
 says Expects 'FAILED ' "bad_bodies.cc:$(line_of 'EXPECT_EQ(1, 2)'): Failure" first \
   "bad_bodies.cc:$(line_of 'EXPECT_EQ(3, 4)'): Failure" second 'The end of the trace:' '= finished'

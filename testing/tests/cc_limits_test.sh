@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests that what the machine denies cmapsim itself is no finding of a program of cmapsim-cc.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 cmapsim-cc -o pool "$from/thread_pool.c" -lcmap || exit 1
 export ASAN_OPTIONS=symbolize=0 # no stack is needed

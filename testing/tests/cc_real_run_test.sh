@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests that no program of cmapsim-cc runs for real by mistake.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 
 library=(-DLIBRARY -shared -fPIC "$from/indirect.c" -lcmap)

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What the tests of cmapsim-cc share: an installation of it, which is first in PATH.
-# shellcheck source=testing/fuzz_testing.sh
-source testing/fuzz_testing.sh
+# shellcheck source=testing/tests/fuzz_testing.sh
+source testing/tests/fuzz_testing.sh
 prefix="$work/a prefix"
 install -D -t "$prefix/bin" testing/cc/cmapsim-cc
 ln -s cmapsim-cc "$prefix/bin/cmapsim-c++"

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests cmapsim/fuzz.h with libFuzzer and the sanitizers, in short and seeded searches.
 set -uo pipefail
-# shellcheck source=testing/fuzz_testing.sh
-source testing/fuzz_testing.sh
+# shellcheck source=testing/tests/fuzz_testing.sh
+source testing/tests/fuzz_testing.sh
 example=fixtures/example_workspace/fuzz
 compile right clang -fsanitize=fuzzer,address $example/{limit,limit_fuzzer}.c
 compile wrong clang -fsanitize=fuzzer,address -DWRONG $example/{limit,limit_fuzzer}.c

@@ -2,8 +2,8 @@
 # Tests that a fuzzed client changes nothing but its own process, with and without the watch of
 # system calls.
 set -uo pipefail
-# shellcheck source=testing/fuzz_testing.sh
-source testing/fuzz_testing.sh
+# shellcheck source=testing/tests/fuzz_testing.sh
+source testing/tests/fuzz_testing.sh
 compile plain gcc -rdynamic fixtures/fuzz/reaches_out.c -lqb
 compile sanitized clang -fsanitize=address fixtures/fuzz/reaches_out.c -lqb
 readonly unwatched=sim/world/kernel/tests/without_dispatch file=$work/file

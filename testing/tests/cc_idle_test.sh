@@ -2,8 +2,8 @@
 # Tests the idle machine around a program of cmapsim-cc. Its files and sockets answer as those of
 # Linux do, and the machine stays as it was.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 
 program=(-Wall -Wextra -Werror "$from/uses_machine.c" -lcmap -lqb)

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests crash files, the ends of reports, and searches that have missed code.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 compile target clang -fsanitize=fuzzer,address -fno-builtin -DTARGET "$from/triage.c"
 compile replays gcc -fsanitize=address -DTARGET "$from/triage.c" testing/libcmapsim_fuzz_main.a
 cd "$work" || exit 1

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests programs of cmapsim-cc that start other processes.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 export ASAN_OPTIONS=symbolize=0 OUTSIDER=$$
 cmapsim-cc -o forks "$from/forks.c" -lcmap || exit 1
