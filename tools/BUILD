@@ -1,8 +1,8 @@
-# This directory has the main functions of the commands, and the scripts that build, install and
-# test.
+# This directory has the scripts that build, install and test. It also links the programs, whose
+# sources are in commands/, because they find their files relative to this directory.
 
 load("//conformance:defs.bzl", "cmap_client_test", "cmap_conformance_test")
-load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary", "cc_library", "cc_test")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -15,16 +15,9 @@ FOR_CHECK = [
     "//sim/service/server:corosync",
 ]
 
-cc_library(
-    name = "command_main",
-    srcs = ["command_main.cc"],
-    hdrs = ["command_main.h"],
-    deps = [":for_bazel"],
-)
-
 cc_binary(
     name = "cmapsim",
-    srcs = ["cmapsim.cc"],
+    srcs = ["//tools/commands:cmapsim_main.cc"],
     data = FOR_CHECK + [
         "//conformance/debug:stack_printer",
         "//sim/cluster:first_process",
@@ -32,44 +25,25 @@ cc_binary(
         "//testing/unit:libcmapsim_tests.so",
         "//tools/bazel:command_path",
     ],
-    deps = [
-        ":command_main",
-        "//tools/commands",
-    ],
+    deps = ["//tools/commands"],
 )
 
 cc_binary(
     name = "core_check",
-    srcs = ["core_check.cc"],
+    srcs = ["//tools/commands/core:core_check_main.cc"],
     data = FOR_CHECK,
-    deps = [":command_main"],
+    deps = ["//tools/commands/core"],
 )
 
 # --- As a test of Bazel ------------------------------------------------------
 
-cc_library(
-    name = "for_bazel",
-    srcs = ["bazel_variables.cc"],
-    hdrs = ["bazel_variables.h"],
-    deps = ["//tools/commands/core"],
-)
-
-cc_test(
-    name = "bazel_variables_test",
-    srcs = ["bazel_variables_test.cc"],
-    deps = [
-        ":for_bazel",
-        "@system//:gtest_main",
-    ],
-)
-
 cc_binary(
     name = "conformance_test",
-    srcs = ["conformance_test_main.cc"],
+    srcs = ["//tools/commands/core:conformance_test_main.cc"],
     data = FOR_CHECK,
     deps = [
-        ":for_bazel",
         "//conformance/report/page",
+        "//tools/commands/core",
     ],
 )
 
@@ -77,31 +51,27 @@ cc_binary(
 cc_binary(
     name = "cmap_test",
     srcs = [
-        "cmap_test_main.cc",
-        "gtest_output.cc",
-        "gtest_output.h",
+        "//tools/commands/core:gtest/cmap_test_main.cc",
+        "//tools/commands/core:gtest/gtest_output.cc",
     ],
     data = FOR_CHECK,
     deps = [
-        ":for_bazel",
+        "//tools/commands/core",
         "@system//:gtest",
     ],
 )
 
 cc_binary(
     name = "client_test",
-    srcs = ["client_test_main.cc"],
+    srcs = ["//tools/commands:program/client_test_main.cc"],
     data = ["//sim/preload:libcmapsim_preload.so"],
-    deps = [
-        ":for_bazel",
-        "//tools/commands",
-    ],
+    deps = ["//tools/commands"],
 )
 
 cc_binary(
     name = "cluster_runner",
-    srcs = ["cluster_runner_main.cc"],
-    deps = [":for_bazel"],
+    srcs = ["//tools/commands:cluster/cluster_runner_main.cc"],
+    deps = ["//tools/commands/core"],
 )
 
 # The library of this machine, as anybody would check theirs.

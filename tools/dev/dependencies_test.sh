@@ -15,7 +15,7 @@ check() {
 }
 
 check 0 '' 'sim/host/tasks/tasks.cc sim/service/cmap/service.h' 'conformance/judge/judge.h sim/plan/plan.h'
-check 0 '' 'tools/cmapsim.cc conformance/search/runner.h' 'sim/service/cmap/store.cc sim/service/cmap/rules.h'
+check 0 '' 'tools/commands/cmapsim_main.cc conformance/search/runner.h' 'sim/service/cmap/store.cc sim/service/cmap/rules.h'
 check 0 '' 'conformance/report/table.cc conformance/report/page/page.h' 'sim/core/time.cc tools/bazel/standard.h'
 check 1 'conformance/judge may not use sim/service/cmap' 'conformance/judge/judge.cc sim/service/cmap/store.h'
 check 1 'sim/plan/plan.h includes sim/host/clock.h' 'sim/plan/plan.h sim/host/clock.h'

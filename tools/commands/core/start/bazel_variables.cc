@@ -1,4 +1,4 @@
-#include "tools/bazel_variables.h"
+#include "tools/commands/core/start/bazel_variables.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -26,16 +26,16 @@
 #include "conformance/written/written_cases.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "tools/bazel_variables.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/command_start.h"
 #include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/gtest/gtest_output.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/core/output.h"
 #include "tools/commands/core/search/search_options.h"
+#include "tools/commands/core/start/bazel_variables.h"
 #include "tools/commands/core/target/check_targets.h"
-#include "tools/gtest_output.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/command_main.h"
 #include "tools/commands/core/check_command.h"
+#include "tools/commands/core/start/command_main.h"
 
 namespace cmapsim {
 inline namespace tools {

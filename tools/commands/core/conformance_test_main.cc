@@ -12,7 +12,6 @@
 #include "conformance/report/page/page.h"
 #include "conformance/report/progress.h"
 #include "conformance/report/record/report_data.h"
-#include "tools/bazel_variables.h"
 #include "tools/commands/core/check_run.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/command_line.h"
@@ -20,6 +19,7 @@
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/output.h"
+#include "tools/commands/core/start/bazel_variables.h"
 #include "tools/commands/core/target/machine_limits.h"
 
 namespace cmapsim {

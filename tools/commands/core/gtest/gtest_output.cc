@@ -1,4 +1,4 @@
-#include "tools/gtest_output.h"
+#include "tools/commands/core/gtest/gtest_output.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

@@ -16,12 +16,12 @@
 #include "conformance/compare/page_of_files.h"
 #include "sim/core/files/read_file.h"
 #include "sim/core/process/process.h"
-#include "tools/bazel_variables.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/command_line.h"
 #include "tools/commands/core/command_start.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/output.h"
+#include "tools/commands/core/start/bazel_variables.h"
 
 namespace cmapsim {
 inline namespace tools {

@@ -1,4 +1,4 @@
-#include "tools/command_main.h"
+#include "tools/commands/core/start/command_main.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -14,13 +14,13 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/process.h"
 #include "sim/core/words.h"
-#include "tools/bazel_variables.h"
 #include "tools/commands/core/command_line.h"
 #include "tools/commands/core/command_start.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/output.h"
 #include "tools/commands/core/search/old_results.h"
+#include "tools/commands/core/start/bazel_variables.h"
 #include "tools/commands/core/target/own_command.h"
 #include "tools/commands/core/version.h"
 

@@ -13,11 +13,11 @@
 
 #include "sim/core/process/process.h"
 #include "sim/core/shell.h"
-#include "tools/bazel_variables.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/output.h"
+#include "tools/commands/core/start/bazel_variables.h"
 
 namespace cmapsim {
 inline namespace tools {
