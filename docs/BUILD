@@ -1,4 +1,5 @@
-# This directory has the manual, the programs that write its generated pages, and its tests.
+# This directory has the manual. The sources of the programs that write its generated pages and
+# test it are in tools/manual.
 
 load("@rules_cc//cc:defs.bzl", "cc_binary")
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
@@ -17,7 +18,7 @@ MANUAL = glob([
 # What tools/install takes.
 filegroup(
     name = "installed",
-    srcs = MANUAL + ["man_page.sh"],
+    srcs = MANUAL + ["//tools/manual:man_page.sh"],
     visibility = ["//tools/packaging:__pkg__"],
 )
 
@@ -43,14 +44,14 @@ DOCUMENTS = MANUAL + [
 sh_test(
     name = "links_test",
     size = "small",
-    srcs = ["links_test.sh"],
+    srcs = ["//tools/manual:links_test.sh"],
     data = DOCUMENTS,
 )
 
 sh_test(
     name = "ci_job_test",
     size = "small",
-    srcs = ["ci_job_test.sh"],
+    srcs = ["//tools/manual:ci_job_test.sh"],
     data = [
         "recipes/ci_job.sh",
         "//tools/tests:run_testing.sh",
@@ -62,14 +63,14 @@ sh_test(
 sh_test(
     name = "commands_test",
     size = "enormous",
-    srcs = ["commands_test.sh"],
+    srcs = ["//tools/manual:commands_test.sh"],
     data = DOCUMENTS + [
-        "samples.sh",
         "//conformance/differential:campaign",
         "//tools:cmap_test",
         "//tools:cmapsim",
         "//tools:setup",
         "//tools:test",
+        "//tools/manual:samples.sh",
         "@system//:corosync_daemon",
     ],
     # What they print of the machine's library is of its own memory, not of the sanitizer's.
@@ -80,10 +81,10 @@ sh_test(
 [sh_test(
     name = "tutorial_{}_test".format(name.replace("-", "_")),
     size = size,
-    srcs = ["tutorials_test.sh"],
+    srcs = ["//tools/manual:tutorials_test.sh"],
     args = ["docs/{}/{}.md".format(directory, name)],
     data = [
-        "samples.sh",
+        "//tools/manual:samples.sh",
         "{}/{}.md".format(directory, name),
         "//fixtures/clusters",
         "//tools:cmapsim",
@@ -109,7 +110,7 @@ sh_test(
 sh_test(
     name = "reproducers_test",
     size = "enormous",
-    srcs = ["reproducers_test.sh"],
+    srcs = ["//tools/manual:reproducers_test.sh"],
     data = glob(["corosync/reproducers/*"]) + [
         "corosync/findings-corosync.md",
         "//tools/tests:run_testing.sh",
@@ -121,7 +122,7 @@ sh_test(
 sh_test(
     name = "newcomer_test",
     size = "enormous",
-    srcs = ["newcomer_test.sh"],
+    srcs = ["//tools/manual:newcomer_test.sh"],
     data = ["//:README.md"],
     tags = [
         "external",
@@ -134,7 +135,7 @@ sh_test(
 # Writes departures.md.
 cc_binary(
     name = "departures",
-    srcs = ["departures_main.cc"],
+    srcs = ["//tools/manual:departures_main.cc"],
     data = ["//fixtures/plans"],
     deps = [
         "//conformance/report",
@@ -146,7 +147,7 @@ cc_binary(
 sh_test(
     name = "departures_test",
     size = "small",
-    srcs = ["departures_test.sh"],
+    srcs = ["//tools/manual:departures_test.sh"],
     data = [
         "corosync/departures.md",
         ":departures",
@@ -157,9 +158,9 @@ sh_test(
 cc_binary(
     name = "write_schemas",
     srcs = [
-        "cluster_plans.cc",
-        "cluster_plans.h",
-        "schemas_main.cc",
+        "//tools/manual:cluster_plans.cc",
+        "//tools/manual:cluster_plans.h",
+        "//tools/manual:schemas_main.cc",
     ],
     copts = ["-O0"],
     deps = [
@@ -171,16 +172,16 @@ cc_binary(
 sh_test(
     name = "schemas_test",
     size = "small",
-    srcs = ["schemas_test.sh"],
+    srcs = ["//tools/manual:schemas_test.sh"],
     data = glob(["schemas/*.json"]) + [
         "clusters/reference/cluster-plans.md",
-        "schemas_test.py",
         ":write_schemas",
         "//fixtures/clusters",
         "//fixtures/drivers:sources",
         "//fixtures/expectations:corosync.yaml",
         "//fixtures/plans",
         "//tools:cmapsim",
+        "//tools/manual:schemas_test.py",
     ],
 )
 
@@ -188,13 +189,13 @@ sh_test(
 sh_test(
     name = "settings_test",
     size = "small",
-    srcs = ["settings_test.sh"],
+    srcs = ["//tools/manual:settings_test.sh"],
     args = ["$(rootpaths //fixtures/clusters:checked)"],
     data = [
         "clusters/reference/cluster-plans.md",
         "clusters/reference/settings.md",
-        "settings_test.py",
         "//fixtures/clusters:checked",
+        "//tools/manual:settings_test.py",
         "@system//:cmap_man_pages",
         "@system//:corosync_conf_man_page",
         "@system//:votequorum_man_page",
@@ -206,17 +207,17 @@ sh_test(
 genrule(
     name = "man_page",
     srcs = [
-        "man_page.sh",
+        "//tools/manual:man_page.sh",
         "//tools:cmapsim",
     ],
     outs = ["cmapsim.1"],
-    cmd = "$(location man_page.sh) $(location //tools:cmapsim) >$@",
+    cmd = "$(location //tools/manual:man_page.sh) $(location //tools:cmapsim) >$@",
 )
 
 sh_test(
     name = "man_page_test",
     size = "small",
-    srcs = ["man_page_test.sh"],
+    srcs = ["//tools/manual:man_page_test.sh"],
     data = [
         "cmapsim.1",
         "//tools:cmapsim",

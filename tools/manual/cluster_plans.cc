@@ -1,4 +1,4 @@
-#include "docs/cluster_plans.h"
+#include "tools/manual/cluster_plans.h"
 
 #include <fmt/format.h>
 

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "conformance/compare/schemas.h"
-#include "docs/cluster_plans.h"
+#include "tools/manual/cluster_plans.h"
 
 int main(int argc, char** argv) {
   const char* workspace = std::getenv("BUILD_WORKSPACE_DIRECTORY");

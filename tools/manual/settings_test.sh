@@ -1,3 +1,3 @@
 #!/usr/bin/env bash
 # Uses the same Python as the other tests of the documents.
-exec /usr/bin/python3 -B docs/settings_test.py "$@"
+exec /usr/bin/python3 -B tools/manual/settings_test.py "$@"

@@ -42,7 +42,7 @@ in_root sh -ec 'useradd --home-dir "$0" new; chown -R new: "$0"
 follow() {
   echo "--- $1"
   in_root setpriv --reuid=new --regid=new --init-groups env -C "$home" HOME="$home" USER=new PATH="$2" \
-    sh -ec 'export TEST_TMPDIR=$(mktemp -d); exec cmapsim/docs/tutorials_test.sh "$@"' sh "$1" "${@:3}"
+    sh -ec 'export TEST_TMPDIR=$(mktemp -d); exec cmapsim/tools/manual/tutorials_test.sh "$@"' sh "$1" "${@:3}"
 }
 # commands_test compares the samples of the README's `console` blocks, with Debian 12's corosync.
 # Those of its `text` blocks need an installation, and are compared here.

@@ -1,6 +1,6 @@
 """Tests docs/clusters/reference/settings.md against the installed manual pages, the plans and the clauses.
 
-    python3 docs/settings_test.py PLAN...
+    python3 tools/manual/settings_test.py PLAN...
 
 The arguments are the plans that `check --cluster` runs.
 """

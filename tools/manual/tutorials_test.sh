@@ -6,7 +6,7 @@
 # - In a `console` block, "$ " begins a command, which may end with "# exit status N". Lines that
 #   begin with "(gdb) " are its input. The others are a sample of its output (samples.sh).
 set -uo pipefail
-# shellcheck source=docs/samples.sh
+# shellcheck source=tools/manual/samples.sh
 source "$(dirname "${BASH_SOURCE[0]}")/samples.sh"
 mapfile -t lines < <(sed -n "/^#* ${FIRST_HEADING-}/,\$p" "$1")
 root=$PWD
