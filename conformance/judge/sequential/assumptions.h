@@ -8,9 +8,10 @@
 //   } while (assumed.Next());
 #pragma once
 
-#include <cassert>
 #include <cstddef>
 #include <vector>
+
+#include "sim/core/invariant.h"
 
 namespace cmapsim {
 inline namespace judge {
@@ -21,7 +22,7 @@ class Assumptions {
   // Returns a number below `count`. In the first walk it is always 0.
   size_t Choose(size_t count) {
     if (asked_ == choices_.size()) choices_.push_back({0, count});
-    assert(choices_[asked_].chosen < count);
+    CheckInvariant(choices_[asked_].chosen < count, "the judge has repeated a run differently");
     return choices_[asked_++].chosen;
   }
 

@@ -285,7 +285,7 @@ void SequentialJudge::OnFault(const Moment& moment) {
   if (history_.rest_ns > 0) HoldUpThreads(fault, now_ns);
   state_.service.Follow(moment);
   if (meaning == FaultMeaning::kStops) DoubtLateEvents(now_ns);
-  if (fault.kind == FaultKind::kServiceReplyDelay) {
+  if (RowOf(fault.kind).Delays(FaultCounts::kRequests)) {
     slow_until_ns_ = std::max(slow_until_ns_, now_ns + fault.delay_ns);
   }
   has_delayed_events_ = has_delayed_events_ || meaning == FaultMeaning::kDelaysEvents;

@@ -1,8 +1,9 @@
 #include "sim/service/cmap/key_tree.h"
 
 #include <algorithm>
-#include <cassert>
 #include <utility>
+
+#include "sim/core/invariant.h"
 
 namespace cmapsim::cmap {
 namespace {
@@ -30,7 +31,7 @@ void KeyTree::Reset(const Image& image) {
 }
 
 KeyTree::Image KeyTree::ToImage() && {
-  assert(image_ == nullptr);
+  CheckInvariant(image_ == nullptr, "an image of keys is made of another image");
   tails_.resize(nodes_.size());
   return {std::move(nodes_), std::move(tails_)};
 }
@@ -80,7 +81,7 @@ NodeId KeyTree::Walk(std::string_view key, bool exact) const {
 }
 
 NodeId KeyTree::Insert(std::string_view key) {
-  assert(!key.empty());
+  CheckInvariant(!key.empty(), "the service has accepted an empty key");
   NodeId node = kRootNode;
   while (!key.empty()) {
     const NodeId child = FindChild(node, key.front());
