@@ -39,6 +39,16 @@ constexpr Row kRows[] = {
 // These keys can be set. Setting one only clears statistics.
 bool IsClear(std::string_view key) { return key.starts_with("stats.clear."); }
 
+// The number in place of the address in the key of a connection. 0: there is none.
+uint64_t SerialIn(std::string_view key) {
+  constexpr std::string_view kBeforeSerial = ".0x";
+  const size_t before = key.find(kBeforeSerial);
+  uint64_t serial = 0;
+  if (before == key.npos) return serial;
+  std::from_chars(key.data() + before + kBeforeSerial.size(), key.data() + key.size(), serial, 16);
+  return serial;
+}
+
 const KeyTable& FreshStatistics() {
   static const KeyTable table = [] {
     std::vector<FirstKey> keys;
@@ -164,11 +174,8 @@ CsError StatsMap::MayChange(std::string_view key) const {
 }
 
 Connection* StatsMap::OwnerOf(std::string_view key) const {
-  constexpr std::string_view kBeforeSerial = ".0x";
-  const size_t before = key.find(kBeforeSerial);
-  if (before == key.npos) return nullptr;
-  uint64_t serial = 0;
-  std::from_chars(key.data() + before + kBeforeSerial.size(), key.data() + key.size(), serial, 16);
+  const uint64_t serial = SerialIn(key);
+  if (serial == 0) return nullptr;
   const auto all = connections_.all();
   const size_t place = connections_.CountOlder(serial);
   return place < all.size() && key.starts_with(all[place]->prefix) ? all[place] : nullptr;
@@ -196,7 +203,12 @@ bool StatsMap::Read(std::optional<ConnectionId> by, std::string_view key, ValueT
   if (key == "stats.ipcs.global.closed") return number(closed_);
   if (!key.starts_with(kConnections)) return true;
   const Connection* const owner = OwnerOf(key);
-  if (owner == nullptr) return false;  // an iterator still holds the key of a closed connection
+  if (owner == nullptr) {
+    // An iterator may still hold the key of a closed connection, which has no value. A connection
+    // that a plan describes has its own address, or a stored name.
+    const NodeId name = store.Find(std::string(key.substr(0, key.rfind('.'))) + ".procname");
+    return SerialIn(key) > serial_ || (name != kNoNode && store.ValueOf(name).bytes.size() > 1);
+  }
   const std::string_view name = key.substr(owner->prefix.size());
   if (name == "procname") {
     value_.assign(owner->process);

@@ -70,6 +70,17 @@ TEST_F(StatsMapTest, HasTheKeysOfAFreshDaemonAndOfConnections) {
   EXPECT_EQ(Keys("stats.ipcs.service0.4242.0x3.").size(), 0U);
 }
 
+TEST_F(StatsMapTest, AnswersForConnectionsThatAPlanDescribes) {
+  const std::string real = "stats.ipcs.service0.977.0x555702290c30.";
+  const std::string simulated = "stats.ipcs.service0.102.0x2.";
+  const Value seven = Value::Integer(ValueType::kUInt64, 7);
+  for (const std::string& prefix : {real, simulated})
+    service_.SetByService(kStatsMap, prefix + "requests", seven.type, seven.bytes);
+  service_.SetByService(kStatsMap, simulated + "procname", ValueType::kString, "sbd");
+  EXPECT_EQ(Number(real + "requests"), 7U);
+  EXPECT_EQ(Number(simulated + "requests"), 7U);
+}
+
 // Observed: the response to the clearing request is the first one that is counted again.
 TEST_F(StatsMapTest, ClearingResetsTheCountsOfOpenConnections) {
   EXPECT_EQ(service_.Set(1, "stats.clear.ipc", ValueType::kUInt8, "\1"), kOk);
