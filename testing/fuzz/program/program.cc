@@ -9,6 +9,7 @@
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/injection/c_library.h"
+#include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/host.h"
@@ -82,6 +83,7 @@ Plan ReadFirstKeys() {
            "; expected a plan with `keys` or `added_keys`");
   const auto given = ParsePlan(*text, path);
   if (!given) Refuse("CMAPSIM_FUZZ_PLAN: " + given.error());
+  for (const std::string& note : NotesOnKeyListing(*text, path)) Say("note: " + note);
   Plan first;
   first.keys = given->keys;
   first.added_keys = given->added_keys;
