@@ -226,10 +226,6 @@ CommandOption& CommandLine::AddFlag(const std::string& name, OptionType type, st
                         [&value] { return TextsOf(value); });
 }
 
-void CommandLine::Ignore(const std::vector<std::string>& names) {
-  for (const std::string& name : names) ignored_.push_back(app_->add_flag(name)->group(""));
-}
-
 void CommandLine::LetLastValueWin() {
   for (const CommandOption& one : options_) {
     if (one.option_->get_expected_max() == 1) one.option_->take_last();
@@ -433,10 +429,6 @@ ErrorOr<void> CommandLine::CheckInputs() const {
 
 ErrorOr<void> CommandLine::CheckParsedOptions() {
   for (CommandOption& option : options_) option.parsed_ = option.values_();
-  for (const CLI::Option* const flag : ignored_) {
-    if (flag->count() == 0) continue;
-    Inform(fmt::format("{}: --{} has no effect; leave it out", g_speaker, flag->get_single_name()));
-  }
   return CheckAliasesAgree().and_then([this] { return CheckRules({}); }).and_then([this] {
     return CheckInputs();
   });

@@ -176,9 +176,6 @@ class CommandLine {
   // --name gives `value` the text `alone`, and --name=TEXT another one.
   CommandOption& AddFlag(const std::string& name, OptionType type, std::string& value,
                          const std::string& alone, const std::string& help);
-  // Flags that have no effect, and that older scripts may have. Parse says so, and the help
-  // does not show them.
-  void Ignore(const std::vector<std::string>& names);
 
   // If one of the options that were added so far is given twice, the last value counts.
   void LetLastValueWin();
@@ -266,7 +263,6 @@ class CommandLine {
   unsigned adding_ = ~0U;
   std::deque<CommandOption> options_;
   std::deque<OptionRule> rules_;
-  std::vector<CLI::Option*> ignored_;
   std::function<int(const std::string& problem)> fail_;
   std::function<void()> before_failure_;
   std::vector<std::unique_ptr<CommandLine>> subcommands_;
