@@ -121,6 +121,7 @@ filegroup(
     ("cc_idle_test", "medium"),
     ("cc_limits_test", "medium"),
     ("cc_node_test", "large"),
+    ("cc_peers_test", "large"),
     ("cc_real_run_test", "large"),
     ("cc_services_test", "large"),
     ("cc_status_test", "large"),

@@ -2,8 +2,8 @@
 # A program of cmapsim-cc on its node: its user, its statistics, the faults that a search injects,
 # and the first keys in the plan of a finding.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 
 program=(-Wall -Wextra -Werror "$from/on_node.c" -lcmap)

@@ -2,8 +2,8 @@
 # Runs the same program against the stand-ins of cfg, CPG, quorum and votequorum, and against a real
 # corosync in a world, and compares what it prints.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 
 program=(-Wall -Wextra -Werror "$from/service_answers.c" -lcmap -lcfg -lcpg -lquorum -lvotequorum)

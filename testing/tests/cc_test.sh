@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests cmapsim-cc with unchanged programs, in short and seeded searches.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 nodes=$PWD/fixtures/example_workspace/program/nodes.c
 
 # build NAME cc|c++ ARGUMENT...

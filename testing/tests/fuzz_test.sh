@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Tests cmapsim/fuzz.h with gcc, and with seeded random inputs in place of a fuzzer.
 set -uo pipefail
-# shellcheck source=testing/fuzz_testing.sh
-source testing/fuzz_testing.sh
+# shellcheck source=testing/tests/fuzz_testing.sh
+source testing/tests/fuzz_testing.sh
 ulimit -c 0
 compile_clients clients gcc fixtures/fuzz/random_inputs.c
 # The allocator of AddressSanitizer reads the clock when it needs more memory.

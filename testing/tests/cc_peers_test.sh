@@ -2,8 +2,8 @@
 # A program of cmapsim-cc in a cluster that fails. Its callbacks are compared with those that three
 # real daemons make, and searches must find planted defects but nothing in a correct program.
 set -uo pipefail
-# shellcheck source=testing/cc_testing.sh
-source testing/cc_testing.sh
+# shellcheck source=testing/tests/cc_testing.sh
+source testing/tests/cc_testing.sh
 cd "$work" || exit 1
 
 program=(-Wall -Wextra -Werror "$from/cluster_member.c" -lcmap -lcfg -lcpg -lquorum -lvotequorum)
