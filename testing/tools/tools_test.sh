@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Proves each cell of the table in docs/reference/tools.md with client.cc: the correct client
 # passes, and the tool reports its line. The first part uses clang. The second uses g++, and adds
-# properties, which take long to compile. It also runs in a clone: see tools/manual/newcomer_test.sh.
+# properties, which take long to compile. It also runs in a clone: see
+# tools/manual/newcomer_test.sh.
 # shellcheck disable=SC2317 # the functions of a row are called by their names
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh

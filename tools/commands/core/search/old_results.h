@@ -9,8 +9,8 @@
 namespace cmapsim {
 inline namespace tools {
 
-// Deletes the result files that a subcommand would write, even if its Parse has failed. A file stays
-// if another word names it, such as --baseline, or if it cannot be a result.
+// Deletes the result files that a subcommand would write, even if its Parse has failed. A file
+// stays if another word names it, such as --baseline, or if it cannot be a result.
 void RemoveOldResults(const CommandLine& line);
 
 }  // namespace tools
