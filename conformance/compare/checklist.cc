@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "conformance/report/record/known_departures.h"
+#include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/lists.h"
 
@@ -102,8 +103,11 @@ std::vector<std::string> ListKnownDepartures(const std::vector<ResultFile>& file
     for (const RecordedTarget& target : file.targets) reports.push_back(&target);
   }
   const std::vector<KnownDeparture> departures = KnownDeparturesOf(reports);
-  if (departures.empty()) return {};
+  const bool blocks = std::ranges::any_of(
+      reports, [](const TargetReport* one) { return BlocksAfterReadyPoll(one->situations); });
+  if (departures.empty() && !blocks) return {};
   std::vector<std::string> lines = {DescribeHarm(departures) + ".", ""};
+  if (blocks) lines.insert(lines.end(), {EscapeMarkdown(std::string(kNoteOnBlockingDispatch)), ""});
   if (const std::string patches = DescribePatches(departures); !patches.empty())
     lines[0] += " " + patches;
   for (const KnownDeparture& one : departures) {

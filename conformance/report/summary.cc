@@ -7,14 +7,12 @@
 #include <set>
 #include <string_view>
 
-#include "conformance/judge/observations.h"
 #include "conformance/report/dispatch_table.h"
 #include "conformance/report/record/known_departures.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause.h"
-#include "conformance/spec/clause_ids.h"
-#include "conformance/spec/situations.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"
 
@@ -41,18 +39,6 @@ std::string ShortName(const TargetReport& report) {
 
 std::string PageOf(const std::string& clause) {
   return clause.starts_with("cmap.h") ? "cmap.h" : clause.substr(0, clause.find('.'));
-}
-
-bool IsOfDeletedTrackers(const SituationSummary& met) {
-  return met.situation == Situation(SituationId::kOnlyDeletedTrackers).Id() ||
-         met.situation == Situation(SituationId::kDeletedTrackerFirst).Id();
-}
-
-bool BlocksAfterReadyPoll(const TargetReport& report) {
-  return std::ranges::any_of(report.situations, [](const SituationSummary& met) {
-    return met.clause == id::cmap_dispatch_one &&
-           met.CasesByOutcome().contains(std::string(kBlockedAfterReadyPoll));
-  });
 }
 
 class Summary {
@@ -218,17 +204,15 @@ class Summary {
   }
 
   void WriteFixedDepartures() {
-    const bool blocks = std::ranges::any_of(reports_, &BlocksAfterReadyPoll);
-    if (blocks) {
-      out_ +=
-          "unlike corosync: CS_DISPATCH_ONE skips the events of deleted trackers, and then blocks "
-          "although poll said ready. That breaks cmap_fd_get(3), and is accepted because returning "
-          "would break cmap_dispatch(3). An event loop must use CS_DISPATCH_ONE_NONBLOCKING.\n";
+    for (const TargetReport& report : reports_) {
+      if (!BlocksAfterReadyPoll(report.situations)) continue;
+      out_ += fmt::format("{}\n", kNoteOnBlockingDispatch);
+      break;
     }
     std::vector<std::string> mended;
     for (const TargetReport& report : reports_) {
       for (const SituationSummary& met : report.situations) {
-        if (!met.mended || (blocks && IsOfDeletedTrackers(met))) continue;
+        if (!met.mended) continue;
         AddIfNew(fmt::format("fixed in this build: known departure {} [{}] no longer shows",
                              met.clause, met.situation),
                  mended);

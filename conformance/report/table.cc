@@ -9,8 +9,10 @@
 
 #include "conformance/report/dispatch_table.h"
 #include "conformance/report/error_codes.h"
+#include "conformance/report/record/known_departures.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/lists.h"
 
@@ -152,6 +154,8 @@ class Table {
     }
     if (const std::string waits = NoteOnShortenedWaits(report_); !waits.empty())
       out_ += "  " + waits;
+    if (BlocksAfterReadyPoll(report_.situations))
+      out_ += fmt::format("  {}\n", kNoteOnBlockingDispatch);
     for (const std::string& line : DescribeOmittedCases(report_)) out_ += "  " + line + "\n";
     out_ += "\n";
   }

@@ -125,8 +125,9 @@ function departuresPanel({departures, clauses, targets}, open) {
       h('span', {}, one.reason),
       h('small', {class: 'muted'}, [one.situation, ...one.patches.map((name) => `patch ${name}`)].filter(Boolean).join(' · '))));
   const rest = departures.list.slice(MOST_DEPARTURES);
-  return departures.list.length > 0 && h('section', {class: 'panel departures'},
+  return Boolean(departures.list.length > 0 || departures.note) && h('section', {class: 'panel departures'},
     h('h2', {}, 'Known departures'), h('p', {}, `${departures.harm}. `, withOptions(departures.patches)),
+    Boolean(departures.note) && h('p', {}, departures.note),
     h('ul', {class: 'findings'}, departures.list.slice(0, MOST_DEPARTURES).map(row)),
     rest.length > 0 && h('details', {}, h('summary', {}, `${rest.length} more, without the clauses that only repeat these`), h('ul', {class: 'findings'}, rest.map(row))));
 }

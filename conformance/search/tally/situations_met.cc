@@ -2,8 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <string>
 
+#include "conformance/judge/observations.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_ids.h"
+#include "conformance/spec/situations.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {
@@ -30,6 +34,11 @@ bool IsMended(const SituationTally& tally, const Expectation& known, const Teste
   // its known outcomes was seen.
   return std::ranges::none_of(
       tally.outcomes, [&known](const OutcomeTally& one) { return known.Accepts(one.outcome); });
+}
+
+bool IsOfDeletedTrackers(const SituationSummary& met) {
+  return met.situation == Situation(SituationId::kOnlyDeletedTrackers).Id() ||
+         met.situation == Situation(SituationId::kDeletedTrackerFirst).Id();
 }
 
 SituationSummary SummaryOfSituation(const Clause& clause, const SituationTally& tally,
@@ -65,6 +74,13 @@ Judgement JudgementOf(const WrittenCase& written, const ObservationJudge& observ
           known ? Verdict::kExpectedFail : Verdict::kFail};
 }
 
+bool BlocksAfterReadyPoll(const std::vector<SituationSummary>& situations) {
+  return std::ranges::any_of(situations, [](const SituationSummary& met) {
+    return met.clause == id::cmap_dispatch_one &&
+           met.CasesByOutcome().contains(std::string(kBlockedAfterReadyPoll));
+  });
+}
+
 std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
                                             const std::vector<WrittenCase>& written,
                                             const ObservationJudge& observation_judge,
@@ -92,6 +108,10 @@ std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,
     }
     std::sort(all.begin() + first, all.end(),
               [](const auto& a, const auto& b) { return a.situation < b.situation; });
+  }
+  // A library that blocks instead of returning an error has not fixed that departure.
+  if (BlocksAfterReadyPoll(all)) {
+    for (SituationSummary& met : all) met.mended = met.mended && !IsOfDeletedTrackers(met);
   }
   return all;
 }

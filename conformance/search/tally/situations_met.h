@@ -17,6 +17,9 @@ inline namespace search {
 [[nodiscard]] Judgement JudgementOf(const WrittenCase& written,
                                     const ObservationJudge& observation_judge);
 
+// Tells whether CS_DISPATCH_ONE has blocked after a poll found the descriptor ready.
+[[nodiscard]] bool BlocksAfterReadyPoll(const std::vector<SituationSummary>& situations);
+
 // Returns a summary of each situation in which a clause was judged, sorted by clause in the
 // register's order, then by situation id. Written cases without an observation are left out.
 [[nodiscard]] std::vector<SituationSummary> SituationsMet(const std::vector<SearchJob>& jobs,

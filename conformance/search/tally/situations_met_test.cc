@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "conformance/judge/observations.h"
 #include "conformance/search/made_up_observations.h"
 
 namespace cmapsim {
@@ -30,6 +31,21 @@ TEST(SituationsMet, CallsADepartureMendedThatNeverShows) {
 // them.
 TEST(SituationsMet, CallsNoDepartureMendedThatShowsSometimes) {
   EXPECT_FALSE(IsMendedAfterTenKept({"broken", "kept"}));
+}
+
+TEST(SituationsMet, CallsNoDispatchMendedThatBlocksAfterAReadyPoll) {
+  const auto is_mended = [](std::string_view outcome) {
+    WrittenCase kept;
+    kept.clause = "cmap_dispatch.one";
+    kept.seen = Seen("cmap_dispatch.one", Conformity::kConforms, std::string(outcome));
+    kept.seen->situation = SituationId::kOnlyDeletedTrackers;
+    return SituationsMet({}, std::vector(10, kept), ObservationJudge(CorosyncExpectations(), {}),
+                         {})
+        .at(0)
+        .mended;
+  };
+  EXPECT_TRUE(is_mended("kept"));
+  EXPECT_FALSE(is_mended(kBlockedAfterReadyPoll));
 }
 
 }  // namespace
