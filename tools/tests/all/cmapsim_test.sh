@@ -40,7 +40,7 @@ refuses --bogus
 refuses check --bogus
 says --bogus
 refuses check --format=xml
-says 'expected one of text, table, json, junit'
+says 'expected one of text, json, junit'
 refuses check --transport=tcp
 refuses check --service=none
 for seed in abc -1 18446744073709551616 1.5 ''; do refuses check "--seed=$seed"; done
