@@ -50,11 +50,8 @@ TEST_F(TasksTest, ATaskBeginsWithTheBlockedSignalsOfItsMaker) {
 using InvariantDeathTest = TasksTest;
 
 TEST_F(InvariantDeathTest, OneTaskRunsAtATime) {
-  const auto wake_without_switch = [this] {
-    ClientThread& one = Create(1, [] {});
-    sem_post(one.turn);
-    one.kept->AwaitEnd();
-  };
+  // Other tasks wake the new one, so its own still take their first for the current one.
+  const auto wake_without_switch = [this] { Tasks().SwitchTo(Create(1, [] {})); };
   EXPECT_EXIT(wake_without_switch(), testing::ExitedWithCode(2), "internal error: a task runs");
 }
 
