@@ -83,6 +83,38 @@ call 2 cluster --trace flow.yaml
 call 2 cluster --json flow.yaml
 [[ -s green.json && -s corosync.conf && -s flow.yaml ]] || fail "$last" 'an input is gone'
 
+test_case 'only a file that cmapsim has written counts as an old result'
+while IFS='|' read -r command text; do
+  read -ra words <<<"$command"
+  echo "$text" >mine
+  call 2 "${words[@]}" mine --no-such
+  [[ -s mine ]] || fail "$last" "has deleted $text"
+done <<'END'
+sweep --json|[{"name":"alpha"}]
+sweep --json|[{"format":"csv"}]
+sweep --json|[{"identity":"ann"}]
+check --format=json --output|[{"format":1,"name":"alpha"}]
+check --junit|<?xml version="1.0"?><testsuites name="AllTests"></testsuites>
+report --output|<!doctype html><title>cmapsim at our site</title>
+report --format=markdown --output|# cmapsim: my notes
+cluster --trace|cmapsim: traces to read
+END
+removes() { # ARGUMENT...: the last one takes the file `old`
+  [[ -s old ]] || fail "$last" 'has written no result'
+  call 2 "$@" old --no-such
+  [[ ! -e old ]] || fail "$last" 'the old result stays'
+}
+call 0 report --format=markdown --output=old green.json
+removes report --format=markdown --output
+call 0 sweep --faults='host.open.*' --json=old -- corosync-cmapctl -g totem.version
+removes sweep --json
+call 0 cluster --json=old --trace=one.trace flow.yaml
+removes cluster --json
+call 0 report --output=old one.trace
+removes report --output
+cp one.trace old
+removes cluster --trace
+
 test_case 'a check keeps the findings of another one, and replaces its own'
 check+=(--findings=checks "--library=$wrong")
 call 1 "${check[@]}"

@@ -18,28 +18,41 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Returns how the file begins that the option writes, without blanks. Empty: it writes no result.
-std::string_view BeginningOfResult(const std::string& command, const std::string& option,
-                                   std::string_view format) {
-  if (option == "--trace" && command == "cluster") return "cmapsim:trace";
-  if (option == "--json" || option == "--junit") {
-    format = std::string_view(option).substr(2);
-  } else if (option != "--output" || (command != "check" && command != "report")) {
-    return {};
-  }
-  if (format == "json") return R"([{")";
-  if (format == "junit") return "<testsuite";
-  if (format == "markdown") return "#cmapsim:";
-  return command == "report" ? "<!doctypehtml" : "";
+// Returns the format of the result that the option writes. Empty: it writes none.
+std::string FormatOfResult(const std::string& command, const std::string& option,
+                           const std::string& format) {
+  if (option == "--json" || option == "--junit") return option.substr(2);
+  if (option == "--trace" && command == "cluster") return "trace";
+  if (option == "--output" && command == "report") return format.empty() ? "html" : format;
+  return option == "--output" && command == "check" ? format : "";
 }
+
+// How cmapsim's own files begin, without blanks and digits. Other programs write these formats too.
+struct ResultMark {
+  std::string_view format;
+  std::string_view beginning;
+  std::string_view later = {};  // also in the head of the file
+};
+constexpr ResultMark kResultMarks[] = {
+    {"json", R"([{"format":,"identity":{"files":[)"},
+    {"json", R"([{"format":,"target":{"name":"cluster","library":)"},
+    {"json", R"([{"identity":{"files":[)"},
+    {"junit", "<?xml", R"(?><testsuitesname="cmapsim">)"},
+    {"html", "<!doctypehtml>", "<title>cmapsimreport</title>"},
+    {"html", "<!doctypehtml>", "<title>cmapsim:clusters</title>"},
+    {"html", "<!doctypehtml>", "<title>cmapsim:failovertest"},
+    {"markdown", "#cmapsim:oftarget", "tolookat"},
+    {"trace", "cmapsim:traceofacluster,format"}};
 
 // The option may have taken an input for its value, and a cluster's plan names further inputs. So
 // only its content shows that a file is a result, and not one of the user's.
-bool FileBeginsWith(const std::string& path, std::string_view beginning) {
-  std::string head = FirstBytesOf(path, 256);
-  if (head.starts_with("<?xml")) head.erase(0, head.find('>') + 1);
-  std::erase_if(head, [](unsigned char c) { return std::isspace(c) != 0; });
-  return head.starts_with(beginning);
+bool IsOwnResult(const std::string& path, std::string_view format) {
+  std::string head = FirstBytesOf(path, 1024);
+  std::erase_if(head, [](unsigned char c) { return std::isspace(c) != 0 || std::isdigit(c) != 0; });
+  return std::ranges::any_of(kResultMarks, [&](const ResultMark& mark) {
+    return mark.format == format && head.starts_with(mark.beginning) &&
+           head.find(mark.later) != head.npos;
+  });
 }
 
 void RemoveOrEmptyFile(const std::string& path) {
@@ -60,10 +73,10 @@ void RemoveOldResults(const CommandLine& line) {
   std::vector<std::string> others;
   for (const GivenOption& one : typed) {
     const std::string& path = one.value;
-    const std::string_view beginning = BeginningOfResult(line.name(), one.name, format);
-    if (beginning.empty()) {
+    const std::string written = FormatOfResult(line.name(), one.name, format);
+    if (written.empty()) {
       others.insert(others.end(), {path, path.substr(path.find('=') + 1)});
-    } else if (IsFile(path) && StandardStreamAt(path) < 0 && FileBeginsWith(path, beginning)) {
+    } else if (IsFile(path) && StandardStreamAt(path) < 0 && IsOwnResult(path, written)) {
       results.push_back(path);
     }
   }
