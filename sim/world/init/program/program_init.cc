@@ -16,6 +16,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/core/invariant.h"
 #include "sim/core/process/process.h"
 #include "sim/service/server/planned_service.h"
 #include "sim/world/corosync/build_environment.h"
@@ -33,7 +34,15 @@ namespace {
 
 using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the writing one
 
+// Ends the world at once, so that the program is not judged for what it does without a service.
+void EndWorldWithError(const char* message) {
+  auto& reason = TheEnd().reason;
+  reason[std::string_view(message).copy(reason.data(), reason.size() - 1)] = '\0';
+  CallKernel(kTraceIsFull);  // the reason replaces this request's usual ending
+}
+
 [[noreturn]] void ServeSimulated(int ready, int input) {
+  g_on_internal_error = &EndWorldWithError;
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();
   RunningThread().of_init = false;  // from here on this process is the service
@@ -58,7 +67,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   CallKernel(kPassGate);
   // The service writes to the leader only in answer to a step or a request.
   RunningThread().only_listens = !adopts && plan.steps.empty();
-  if (!service.Run(TheInit().program_start)) _exit(1);
+  CheckInvariant(service.Run(TheInit().program_start), "the simulated service has crashed");
   if (TheConfig().wants_keys) service.TellLastKeys();
   _exit(0);
 }
