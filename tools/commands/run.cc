@@ -222,9 +222,12 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
     return FailWith(used.error());
   if (const auto become = ExecWithoutSandboxIfRequested(tests); !become)
     return FailWith(become.error());
-  const auto isolation = Isolation::Enter({.companion = ServiceCompanion({})});
+  const ServiceCompanion service(server::PlannedServiceOptions{});
+  const auto isolation = Isolation::Enter({.companion = std::cref(service)});
   if (!isolation) return FailWith(isolation.error());
-  return StatusOrFail(RunTests(tests, **isolation));
+  const auto status = RunTests(tests, **isolation);
+  if (const auto intact = service.Check(); !intact) return FailWith(intact.error());
+  return StatusOrFail(status);
 }
 
 bool HasTests(const std::string& program, const std::vector<std::string>& variables) {

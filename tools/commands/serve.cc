@@ -10,6 +10,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -124,8 +125,9 @@ int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::s
   if (!program) return FailWith(program.error());
   if (options.control.empty()) options.control = kOwnControl;
   options.alone = true;
+  const ServiceCompanion service(options);
   const auto isolation =
-      Isolation::Enter({.companion = ServiceCompanion(options), .companion_first = true});
+      Isolation::Enter({.companion = std::cref(service), .companion_first = true});
   if (!isolation) {
     return FailWith("no namespaces of its own for " + command.front() + ": " + isolation.error() +
                     "; in a container allow them, as with docker run --security-opt "
@@ -139,6 +141,7 @@ int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::s
   IsolatedEnd end;
   while (!(*isolation)->Ended(end, -1)) {
   }
+  if (const auto intact = service.Check(); !intact) return FailWith(intact.error());
   return StatusOf(command.front(), end);
 }
 

@@ -36,6 +36,19 @@ says "sh was ended by SIGTERM"
 call 2 serve -- /no/such/program
 says "/no/such/program"
 
+test_case "a crash of cmapsim's service is not the program's failure"
+# The program has its own network and processes. It waits until the control socket is gone.
+crashes='import os, signal, socket, struct, sys, time
+client = socket.socket(socket.AF_UNIX)
+client.connect(b"\0cmap".ljust(108, b"\0"))
+service = struct.unpack("3i", client.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0]
+assert service > 1
+os.kill(service, signal.SIGSEGV)
+while os.path.exists(os.environ["CMAPSIM_CONTROL"]): time.sleep(0.01)
+sys.exit(1)'
+call 2 serve -- python3 -IS -c "$crashes"
+says 'internal error: the simulated service has crashed'
+
 test_case 'a plan'
 call 0 serve --plan=fixtures/plans/serve/others-and-faults.yaml -- sh -c \
   'corosync-cmapctl -g test.first; corosync-cmapctl -g test.first; corosync-cmapctl -g test.peer'
