@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "conformance/targets/interruption.h"
 #include "sim/core/machine/kill_cause.h"
@@ -108,15 +109,37 @@ ErrorOr<std::string_view> WorkerTarget::RunRepeated(const Plan& plan, TraceLevel
                                  : "the plan has `tasks`, but threads cannot be scheduled in real "
                                    "time; leave out --real-time");
   }
-  if (plan.transport == info_.transport)
-    return RunUnlessKilled(*worker_, info_, plan, level, repeat);
-  plan_ = plan;
-  plan_.transport = info_.transport;
-  return RunUnlessKilled(*worker_, info_, plan_, level, repeat);
+  const bool fits = plan.transport == info_.transport;
+  if (!fits) {
+    plan_ = plan;
+    plan_.transport = info_.transport;
+  }
+  auto trace = RunUnlessKilled(*worker_, info_, fits ? plan : plan_, level, repeat);
+  if (info_.service != "served" || (!trace && unprepared().empty())) return trace;
+  return CheckOwnService(trace.value_or("")).and_then([&] { return trace; });
+}
+
+// The service exits with a status other than 0 only after an error, such as a broken invariant.
+ErrorOr<void> WorkerTarget::CheckOwnService(std::string_view trace) {
+  lost_own_services_ = {};
+  const LostDaemons lost = ReceiveLostDaemons();
+  const auto ending = EndingOf(trace);
+  for (const std::string_view how : {ending ? ending->service_ended : std::string_view(),
+                                     std::string_view(lost.ended_by.data())}) {
+    if (!how.starts_with("exit status") || how == "exit status 0") continue;
+    return Error("internal error: cmapsim's own service has ended with " + std::string(how) +
+                 "; this is a defect of cmapsim: report it with this command line\n" + LogTail(3));
+  }
+  lost_own_services_ = lost;
+  return {};
+}
+
+LostDaemons WorkerTarget::AwaitCleanUp() {
+  return info_.service == "served" ? std::exchange(lost_own_services_, {}) : ReceiveLostDaemons();
 }
 
 // If a live worker has ended meanwhile, its daemon has ended too.
-LostDaemons WorkerTarget::AwaitCleanUp() {
+LostDaemons WorkerTarget::ReceiveLostDaemons() {
   if (!info_.live() || worker_->died()) return {};
   const std::optional<std::string> said = worker_->AwaitCleanUp();
   LostDaemons lost_daemons;

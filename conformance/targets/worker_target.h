@@ -78,9 +78,14 @@ class WorkerTarget : public Target {
                                          std::string_view said);
 
  private:
+  [[nodiscard]] LostDaemons ReceiveLostDaemons();
+  // Fails if cmapsim's own service has exited during the run or the clean-up.
+  [[nodiscard]] ErrorOr<void> CheckOwnService(std::string_view trace);
+
   TargetInfo info_;
   std::unique_ptr<WorkerProcess> worker_;
   Plan plan_;
+  LostDaemons lost_own_services_;  // CheckOwnService has received them before AwaitCleanUp
 };
 
 }  // namespace targets

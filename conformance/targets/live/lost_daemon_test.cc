@@ -30,13 +30,13 @@ class LostDaemon : public testing::TestWithParam<const char*> {
     if (!right) GTEST_SKIP() << right.error();
   }
 
-  // A corosync that breaks down in place of the third reply.
-  static std::string WrongCorosync() {
+  // A corosync that breaks down in place of the nth reply.
+  static std::string WrongCorosync(int nth = 3) {
     const std::string path = testing::TempDir() + "/wrong-corosync-" + GetParam();
     std::ofstream(path) << "#!/bin/sh\nLD_PRELOAD=\"$LD_PRELOAD:"
                         << std::filesystem::absolute("conformance/targets/wrong_daemon.so").string()
-                        << "\" WRONG_DAEMON='" << GetParam()
-                        << " 3' exec /usr/sbin/corosync \"$@\"\n";
+                        << "\" WRONG_DAEMON='" << GetParam() << " " << nth
+                        << "' exec /usr/sbin/corosync \"$@\"\n";
     std::filesystem::permissions(path, std::filesystem::perms::owner_all);
     return path;
   }
@@ -61,6 +61,22 @@ TEST_P(LostDaemon, IsToldByTheTargetAndNotByTheTrace) {
   }
 }
 
+using LostOwnService = LostDaemon;
+
+TEST_P(LostOwnService, IsAnInternalError) {
+  for (const int nth : {2, 3}) {
+    auto target = LiveTarget::Open({.worker = kLiveWorkerForTest,
+                                    .library = kLibraryForTest,
+                                    .corosync = WrongCorosync(nth),
+                                    .service = "served"});
+    ASSERT_TRUE(target) << target.error();
+    const auto trace = (*target)->Run(PlanOf(kOneKey), TraceLevel::kApi);
+    ASSERT_FALSE(trace) << *trace;
+    EXPECT_TRUE(trace.error().starts_with("internal error")) << trace.error();
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(ByExit, LostOwnService, testing::Values("exit"));
 INSTANTIATE_TEST_SUITE_P(EachWay, LostDaemon, testing::Values("exit", "hang", "loop"),
                          [](const auto& way) { return std::string(way.param); });
 
