@@ -57,6 +57,10 @@ void EndElement(void* data, const char* /*name*/) {
   open.pop_back();
 }
 
+void RefuseDoctype(void* data, const char*, const char*, const char*, int) {
+  static_cast<XmlReader*>(data)->Refuse("it has a DOCTYPE");
+}
+
 void AppendElement(const XmlElement& element, int& line, std::string& text) {
   for (; line < element.line; ++line) text += '\n';
   text += "<" + element.name;
@@ -128,16 +132,28 @@ ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file) {
   XmlReader reader = {parser.get()};
   XML_SetUserData(parser.get(), &reader);
   XML_SetElementHandler(parser.get(), &BeginElement, &EndElement);
-  XML_SetStartDoctypeDeclHandler(parser.get(),
-                                 [](void* data, const char*, const char*, const char*, int) {
-                                   static_cast<XmlReader*>(data)->Refuse("it has a DOCTYPE");
-                                 });
+  XML_SetStartDoctypeDeclHandler(parser.get(), &RefuseDoctype);
   if (XML_Parse(parser.get(), text.data(), static_cast<int>(text.size()), 1) == XML_STATUS_OK) {
     return std::move(reader.open.front().children.front());
   }
   if (reader.refusal.empty()) reader.refusal = XML_ErrorString(XML_GetErrorCode(parser.get()));
   return Error(fmt::format("{}:{}: is not the XML of a CIB: {}", file, CurrentLine(parser.get()),
                            reader.refusal));
+}
+
+std::optional<XmlElement> ParseXmlRoot(std::string_view text) {
+  const std::unique_ptr<XML_ParserStruct, decltype(&XML_ParserFree)> parser(
+      XML_ParserCreate(nullptr), &XML_ParserFree);
+  XmlReader reader = {parser.get()};
+  XML_SetUserData(parser.get(), &reader);
+  XML_SetStartElementHandler(parser.get(), [](void* data, const char* name, const char** pairs) {
+    BeginElement(data, name, pairs);
+    XML_StopParser(static_cast<XmlReader*>(data)->parser, XML_FALSE);
+  });
+  XML_SetStartDoctypeDeclHandler(parser.get(), &RefuseDoctype);
+  XML_Parse(parser.get(), text.data(), static_cast<int>(text.size()), 1);
+  if (reader.elements == 0) return std::nullopt;
+  return std::move(reader.open.back());
 }
 
 std::string FormatXml(const XmlElement& root) {

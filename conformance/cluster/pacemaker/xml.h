@@ -3,6 +3,7 @@
 //   ParseXml("<a x='1'/>", "a.xml")->Get("x") == "1"
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -46,6 +47,8 @@ struct XmlElement {
 
 // Returns the root element. An error names `file` and the line, and quotes nothing of the text.
 [[nodiscard]] ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file);
+// Returns the root element without children, even if the text is damaged after its start tag.
+[[nodiscard]] std::optional<XmlElement> ParseXmlRoot(std::string_view text);
 // Writes XML with each element on its original line, so that messages of tools fit the user's file.
 [[nodiscard]] std::string FormatXml(const XmlElement& root);
 

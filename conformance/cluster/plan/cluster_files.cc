@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -58,9 +59,13 @@ auto RankOfMember(const ClusterFile& file) {
   const bool is_usual = is_live || path.find("/sos_commands/") != path.npos ||
                         std::ranges::any_of(kUsual, [&](auto end) { return path.ends_with(end); });
   const bool has_status = file.text && file.text->find("<node_state") != path.npos;
-  const ErrorOr<XmlElement> root = ParseXml(file.text.value_or(""), file.member);
-  const auto number = [&root](std::string_view name) -> int64_t {
-    return root ? ParseNumber<uint32_t>(root->Get(name)).value_or(0) : 0;
+  const std::optional<XmlElement> root = ParseXmlRoot(file.text.value_or(""));
+  // A CIB whose start tag is damaged may be the newest one, so it is chosen and then reported.
+  const bool is_of_unknown_age = !root && file.text && file.text->find("<cib") != path.npos &&
+                                 path.find("cib.xml") != path.npos;
+  const auto number = [&](std::string_view name) -> int64_t {
+    if (root) return ParseNumber<uint32_t>(root->Get(name)).value_or(0);
+    return is_of_unknown_age ? UINT32_MAX : 0;
   };
   // Rank by the numbers by which pacemaker compares CIBs, in its order. `num_updates` comes late,
   // because only a CIB with a status raises it.
@@ -87,9 +92,14 @@ class MemberChoice {
       return Error(std::string("has more than 256 MiB of corosync.conf, cib.xml and sbd") +
                    kUnpackIt);
     if (text && text->find_first_not_of(" \r\n") == text->npos) text = Error("is empty");
-    if (text && !row->sign.empty() &&
-        (text->find(row->sign) == text->npos || text->find('\0') != text->npos))
-      return {};
+    if (text && !row->sign.empty()) {
+      const ErrorOr<std::string> decoded = DecodeText(*text);
+      if (!decoded) {
+        text = decoded;
+      } else if (decoded->find(row->sign) == text->npos || decoded->find('\0') != text->npos) {
+        return {};
+      }
+    }
     // An unreadable CIB or corosync.conf is kept, so that its error is reported. An unreadable file
     // of sbd is dropped, because the output then says which settings are assumed.
     if (text || row->kind == ClusterFileKind::kCib || row->kind == ClusterFileKind::kConfiguration)

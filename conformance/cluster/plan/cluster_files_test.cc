@@ -56,6 +56,22 @@ TEST(ClusterFiles, RankCibsAsPacemakerDoes) {
             "totem 2");
 }
 
+TEST(ClusterFiles, DoNotReplaceADamagedCibByAnOlderOne) {
+  const std::string whole = "<cib epoch='5'><configuration/></cib>";
+  for (const std::string cut : {"<cib epoch='9'><configura", "<cib epoch='9' num_up"})
+    EXPECT_EQ(ChosenText({{"a/cib.xml", cut}, {"b/cib.xml", whole}}), cut);
+  for (const std::string other : {"<cib epoch='4'><configura", "Could not connect to the CIB"})
+    EXPECT_EQ(ChosenText({{"a/cib.xml", other}, {"b/cib.xml", whole}}), whole);
+}
+
+TEST(ClusterFiles, AreFoundInUtf16) {
+  const std::string utf16("\xff\xfet\0o\0t\0e\0m\0", 12);
+  constexpr ClusterFileKind kKind = ClusterFileKind::kConfiguration;
+  EXPECT_EQ(ChosenText({{"a/corosync.conf", utf16}}, kKind), "totem");
+  EXPECT_EQ(ChosenText({{"corosync.conf", utf16 + "x"}}, kKind),
+            "\"corosync.conf\" is UTF-16, and cannot be converted");
+}
+
 TEST(ClusterFiles, AreDecodedUnlessTheyAreXml) {
   const std::string utf16("\xff\xfet\0", 4);
   const std::string path = ReportWith({{"file", utf16}}) + "/file";
