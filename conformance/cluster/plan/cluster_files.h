@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/core/error_or.h"
 
@@ -41,7 +42,12 @@ using ClusterFiles = std::map<ClusterFileKind, ClusterFile>;
 [[nodiscard]] ErrorOr<std::string> ReadSettingsFile(const std::string& path);
 // Reads the file of this kind, from a plain or a packed path.
 [[nodiscard]] ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind);
-// Names that file, for a message with a line number: "report.tar:alpha/cib.xml".
+// Returns a note if a corosync.conf with these bytes is valid only after DecodeText, or none.
+[[nodiscard]] std::vector<std::string> NotesOnEncoding(const std::string& name,
+                                                       std::string_view bytes);
+// The same for the corosync.conf of a plain or a packed path.
+[[nodiscard]] std::vector<std::string> NotesOnEncodingAt(const std::string& path);
+// Names the file of this kind, for a message with a line number: "report.tar:alpha/cib.xml".
 [[nodiscard]] std::string NameOfClusterFile(const std::string& path, ClusterFileKind kind);
 
 }  // namespace cluster

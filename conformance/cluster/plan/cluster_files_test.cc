@@ -72,6 +72,17 @@ TEST(ClusterFiles, AreFoundInUtf16) {
             "\"corosync.conf\" is UTF-16, and cannot be converted");
 }
 
+TEST(ClusterFiles, GetANoteIfCorosyncCannotReadTheirEncoding) {
+  const auto notes = [](const std::string& bytes) {
+    return NotesOnEncodingAt(ReportWith({{"corosync.conf", bytes}})).size();
+  };
+  for (const std::string bytes : {"totem {\n}\n", "totem {\r\n}\r\n", "totem {\r\n}\r"})
+    EXPECT_EQ(notes(bytes), 0U) << bytes;
+  EXPECT_EQ(notes("\xef\xbb\xbftotem {\n}\n"), 1U);
+  EXPECT_EQ(notes("totem {\r}\r"), 1U);
+  EXPECT_EQ(notes(std::string("\xff\xfet\0o\0t\0e\0m\0", 12)), 1U);
+}
+
 TEST(ClusterFiles, AreDecodedUnlessTheyAreXml) {
   const std::string utf16("\xff\xfet\0", 4);
   const std::string path = ReportWith({{"file", utf16}}) + "/file";

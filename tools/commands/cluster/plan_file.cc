@@ -187,7 +187,8 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   if (!plan) return Error(plan.error());
   auto notes = CheckPacemaker(*plan);
   if (!notes) return Error(notes.error());
-  for (const auto& more : {source.notes, NotesOnMembers(*plan, source)})
+  for (const auto& more :
+       {source.notes, NotesOnEncodingAt(plan->configuration), NotesOnMembers(*plan, source)})
     notes->insert(notes->begin(), more.begin(), more.end());
   if (source.assumes_msgwait) notes->push_back(NoteOnMsgwait(*plan, lacks_plan));
   return ClusterPlanFile{*plan, source, lacks_plan, std::move(*notes)};

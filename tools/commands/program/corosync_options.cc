@@ -2,6 +2,8 @@
 
 #include <cstdio>
 
+#include "conformance/cluster/plan/cluster_files.h"
+#include "sim/core/files/encoding.h"
 #include "sim/core/files/read_file.h"
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/world/bounds.h"
@@ -32,11 +34,14 @@ ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options
     return SetUpCorosync(*build, ClusterConfigurationOf({"node1"}, /*rings=*/1, build->encryption));
   }
   const std::string option = "--config=" + options.configuration + ": ";
-  const auto text = ReadTextFile(options.configuration);
+  const auto bytes = ReadFile(options.configuration);
+  const auto text = bytes.and_then(&DecodeText);
   if (!text) return Error(option + text.error());
   if (auto valid = ConfigurationFile::Check(*text); !valid) return Error(option + valid.error());
-  std::fprintf(stderr, "cmapsim: %sas it is, but log, state and watchdog are the world's\n",
-               option.c_str());
+  const auto notes = NotesOnEncoding("--config=" + options.configuration, *bytes);
+  for (const std::string& note : notes) std::fprintf(stderr, "cmapsim: note: %s\n", note.c_str());
+  std::fprintf(stderr, "cmapsim: %s%s, but log, state and watchdog are the world's\n",
+               option.c_str(), notes.empty() ? "as it is" : "as converted");
   auto setup = SetUpCorosync(*build, *text);
   if (!setup || setup->nodes.size() <= kMostNodes) return setup;
   return Error(option + "has " + std::to_string(setup->nodes.size()) + " nodes; expected at most " +

@@ -78,6 +78,23 @@ expectations '' "${entry/reason/raeson}" && matches 2 'e:7:3: unknown field "rae
 printf 'output:\n- ok\n- "(a"\n' >e && matches 2 'e:3:3: "(a": *regular expression' sweep --expectations=e -- true
 printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a blank before =' sweep --expectations=e -- true
 
+test_case 'a corosync.conf that corosync itself cannot read gets one note'
+if [[ -x $TEST_SRCDIR/system/sbin/corosync ]]; then
+  conf='totem {\nversion: 2\ncluster_name: t\n}\nnodelist {\nnode {\nname: a\nnodeid: 1\nring0_addr: 10.0.0.1\n}\n}\n'
+  echo '{cmapsim: 1, configuration: c.conf}' >c.yaml
+  has_notes() { # COUNT
+    local command
+    for command in 'run --corosync --config=c.conf -- true' 'cluster c.yaml'; do
+      # shellcheck disable=SC2086 # its words
+      call 0 $command
+      (($(grep -c 'c.conf: corosync itself would refuse' <<<"$err") == $1)) || fail "$last" "expected $1" "$err"
+      (($1 == 0)) || [[ $err != *'as it is,'* ]] || fail "$last" "$err"
+    done
+  }
+  printf %b "$conf" | sed 's/$/\r/' >c.conf && has_notes 0
+  printf %b "$conf" | iconv -t UTF-16 >c.conf && has_notes 1
+fi
+
 test_case 'results'
 iconv -t UTF-16 "$stored/result.json" >r && matches 0 '<!doctype html' report r
 { echo 'Building ...' && cat "$stored/result.json"; } >r && matches 2 'r:1: is no JSON: "Building ..."' report r
