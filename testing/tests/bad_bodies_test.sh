@@ -83,9 +83,9 @@ says SkipsBeforeAFault 'SKIPPED' 'note: the fault service.process.kill was never
 says ComesAfterAllOthers '     OK'
 grep -q '= deadlock poll' "$CMAPSIM_TRACE/Bad.WaitsForEver.trace" || fail 'no trace in CMAPSIM_TRACE'
 
-test_case 'run --strict is refused for a test program'
-tools/cmapsim run --strict -- "$program" --gtest_filter=Bad.ComesAfterAllOthers >"$log" 2>&1 && fail 'run --strict'
-grep -q -- '--strict cannot be used with' "$log" || fail 'run --strict has no message'
+test_case 'run --strict has no effect on a test program'
+tools/cmapsim run --strict -- "$program" --gtest_filter=Bad.ComesAfterAllOthers >"$log" 2>&1 || fail 'run --strict'
+grep -q -- '--strict has no effect' "$log" || fail 'run --strict has no note'
 
 test_case 'for debuggers, bodies can run in the test program itself'
 # It stops where a body cannot go on.

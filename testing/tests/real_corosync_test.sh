@@ -6,8 +6,8 @@ if ! PATH=$PATH:/usr/sbin command -v corosync >/dev/null; then
   exit 0
 fi
 said=$(tools/cmapsim run --real-limit=1m -- testing/real_corosync_tests --gtest_list_tests 2>&1)
-if [[ $said != *'--real-limit cannot be used with'* ]]; then
-  echo "FAILED: a limit is ignored: $said"
+if [[ $said != *'note: --real-limit has no effect'* ]]; then
+  echo "FAILED: a limit is ignored without a note: $said"
   exit 1
 fi
 tools/cmapsim run --corosync -- testing/real_corosync_tests --gtest_filter='Real.*' || exit

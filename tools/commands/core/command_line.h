@@ -105,7 +105,7 @@ struct OptionRule {
   bool is_note = false;
 
   // The command goes on after a note that the option has no effect. This is only for what the
-  // commands that cmapsim prints or ships may contain.
+  // manual allows, or what the commands that cmapsim prints or ships may contain.
   void OnlyNote() { is_note = true; }
 };
 // The term of an OptionRule for a program after `--`.

@@ -76,7 +76,8 @@ void DeclareRunRules(CommandLine& line) {
                 {kWithTestProgram},
                 "it is for a single run; call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   line.Excludes({"--call-limit", "--cpu-limit", "--real-limit", "--output-limit", "--strict"},
-                {kWithTestProgram}, "it is for a single run");
+                {kWithTestProgram}, "it is for a single run")
+      .OnlyNote();
 }
 
 void DeclareServeRules(CommandLine& line) {
