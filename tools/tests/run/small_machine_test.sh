@@ -40,6 +40,11 @@ opens='import os; [os.open("/", os.O_RDONLY) for _ in range(600)]'
 limited -n 64 2 'ulimit -n 1024' run -- true
 limited -n 300 2 'python3 got no descriptor' run -- python3 -c "$opens"
 limited -f 1000 2 'ulimit -f ' run -- true
+check=(check --transport=shm --clause=cmap_dec.decreases --cases=10 --findings="$work/findings")
+limited -f 1000 2 'raise it with ulimit -f 1048576' "${check[@]}"
+limited -f 1048576 0 'served' "${check[@]}" --service=served
+limited -Sf 1000 0 'served' "${check[@]}" --service=served
+limited -f 262144 0 'simulated' "${check[@]}" --service=sim
 limited -d 150000 2 'raise it with ulimit -d' run -- python3 -c 'bytearray(200 << 20)'
 limited -d 150000 2 'raise it with ulimit -d' run -- python3 -c '
 import threading

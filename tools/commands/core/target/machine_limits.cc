@@ -3,6 +3,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 
@@ -23,6 +24,7 @@ struct Need {
   // Raising the limit now has no effect, because the size of threads' stacks is set when the
   // process starts.
   bool at_start = false;
+  rlim_t advised = least;  // enough for a world too, which checks its own needs
 };
 
 // Measured with a margin: a worker has 522 descriptors, 4.9 GiB of addresses and 0.8 GiB of data.
@@ -32,8 +34,8 @@ constexpr std::array kNeeds = {
     // A worker reserves addresses for large blocks (sim/host/memory/arena.h), and uses few of them.
     Need{RLIMIT_AS, "the address space", "KiB", 8'192 * kMebi, kKibi, "-v"},
     Need{RLIMIT_DATA, "the data segment", "KiB", 2'048 * kMebi, kKibi, "-d"},
-    // Traces are files in memory.
-    Need{RLIMIT_FSIZE, "the size of files", "KiB", 256 * kMebi, kKibi, "-f"},
+    // Traces are files in memory, and so is the memory of a world.
+    Need{RLIMIT_FSIZE, "the size of files", "KiB", 256 * kMebi, kKibi, "-f", false, 1024 * kMebi},
     Need{RLIMIT_NPROC, "processes", "processes", 128, 1, "-u"},
 };
 
@@ -46,17 +48,18 @@ std::string TextOfLimit(rlim_t value, const Need& need) {
 ErrorOr<void> CheckLimits() {
   for (const Need& need : kNeeds) {
     rlimit now = {};
-    if (getrlimit(need.resource, &now) != 0 || now.rlim_cur >= need.least) continue;
+    if (getrlimit(need.resource, &now) != 0 || now.rlim_cur >= need.advised) continue;
     // This limit does not apply to root.
     if (need.resource == RLIMIT_NPROC && geteuid() == 0) continue;
     const rlim_t was = now.rlim_cur;
-    now.rlim_cur = need.least;
+    now.rlim_cur = std::min(need.advised, now.rlim_max);
     const bool may = !need.at_start && now.rlim_max >= need.least;
     if (may && setrlimit(need.resource, &now) == 0) continue;
+    if (was >= need.least) continue;
     return Error("the limit on " + std::string(need.what) + " is " + TextOfLimit(was, need) +
                  "; expected at least " + TextOfLimit(need.least, need) +
                  ": raise it with ulimit " + need.option + " " +
-                 std::to_string(need.least / need.in_unit));
+                 std::to_string(need.advised / need.in_unit));
   }
   return {};
 }
