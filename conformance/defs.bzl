@@ -110,7 +110,7 @@ def cmap_conformance_test(
         default is "both" if the test names a daemon, here or in its arguments, and "sim" otherwise.
       expectations: a label of a file with the known departures of the library. By default those of
         corosync 3.1.
-      cases: the number of cases for each target. By default 10000 simulated and 1000 live.
+      cases: the number of cases for each target. By default 10000 simulated and 750 live.
       shards: the number of shards into which the cases are split.
       transport: libqb's transport: "shm", "socket" or "both".
       clause: a glob of clauses to check. `--test_filter` replaces it.

@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-// The local node is the first one. testing/cc_peers_test.sh compares with real daemons.
+// The local node is the first one. testing/tests/cc_peers_test.sh compares with real daemons.
 class VotequorumTest : public testing::Test {
  protected:
   void SetOption(const std::string& name, ValueType type, uint32_t number) {
