@@ -42,6 +42,7 @@ void ParseSyslogNote(std::string_view line, ProgramOutcome& outcome) {
   std::string& text = priority <= kWarning ? outcome.errors : outcome.log;
   if (!text.empty() && !text.ends_with('\n')) text += '\n';
   text.append("syslog: ").append(line) += '\n';
+  ++outcome.log_messages;
 }
 
 // Reads a line of WriteLeaks (sim/preload/facts/leak_check.h).

@@ -78,9 +78,10 @@ struct ProgramOutcome {
   std::vector<std::string> wrote;     // files that the program created or rewrote
   std::string files;                  // their content at the end: "NAME: LINE" for each line
   std::string checked;                // what --check finds wrong
-  std::string removed;   // like `files`, for files below /run that it removed when told to end
-  std::string log;       // "syslog: MESSAGE" for each; warnings and errors are in `errors`
-  bool listens = false;  // the program has opened a socket for requests
+  std::string removed;       // like `files`, for files below /run that it removed when told to end
+  std::string log;           // "syslog: MESSAGE" for each; warnings and errors are in `errors`
+  int64_t log_messages = 0;  // the number of messages to syslog, of any priority
+  bool listens = false;      // the program has opened a socket for requests
   std::vector<FirstCallAtSite> places;  // filled only by ProgramRunner::FindPlaces
   std::string refused;                  // the first service of corosync that is not simulated
   std::string lacking_call;             // the first of its system calls that a world lacks

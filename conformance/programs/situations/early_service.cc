@@ -57,14 +57,22 @@ std::map<int64_t, bool> AttemptsOfLastThread(const ProgramOutcome& run) {
   return attempts;
 }
 
+bool IsWaitingCall(std::string_view call) {
+  const auto has = [call](std::string_view part) { return call.find(part) != call.npos; };
+  return has("sleep") || has("wait") || has("poll") || has("select");
+}
+
 // Tells whether the program has waited if time has moved so much before the line of this call. Time
 // moves for each kind of wait, even one that has no line. It also moves for work when the program
 // reads a clock, and by a microsecond for sched_yield, which has no line.
-bool IsPause(std::string_view call, Nanos took_ns) {
+//
+// syslog reads the clock and has no line either, so each message explains one short step of time.
+// `messages` counts those that have not yet explained one.
+bool IsPause(std::string_view call, Nanos took_ns, int64_t& messages) {
   if (took_ns == 0 || call == "clock_gettime" || call == "gettimeofday" || call == "time")
     return false;
-  const auto has = [call](std::string_view part) { return call.find(part) != call.npos; };
-  return took_ns > kMicrosecond || has("sleep") || has("wait") || has("poll") || has("select");
+  if (IsWaitingCall(call) || took_ns >= kWithoutPause) return true;
+  return took_ns > kMicrosecond && --messages < 0;
 }
 
 // Counts the refused attempts after the last pause. A wait for the service's answer is no pause.
@@ -72,6 +80,7 @@ int64_t CountHastyAttempts(const ProgramOutcome& run) {
   const std::map<int64_t, bool> attempts = AttemptsOfLastThread(run);
   if (attempts.contains(INT64_MAX)) return 0;  // it is still trying
   int64_t count = 0;
+  int64_t messages = run.log_messages;
   bool has_paused = false;
   bool awaits_answer = false;
   Nanos before_ns = 0;
@@ -82,7 +91,7 @@ int64_t CountHastyAttempts(const ProgramOutcome& run) {
     const Nanos now_ns = ParseNumber<Nanos>(line.time).value_or(0);
     const std::string_view call = line.Word(line.Word(0) == "in" ? 2 : 0);
     const Nanos took_ns = now_ns - std::exchange(before_ns, now_ns);
-    has_paused = has_paused || (!awaits_answer && IsPause(call, took_ns));
+    if (!awaits_answer && IsPause(call, took_ns, messages)) has_paused = true;
     awaits_answer = call == "connect" || (awaits_answer && call != "close" && line.mark != '<');
     if (call == "corosync" && line.Word(1) == "accepts") count = 0;
     const auto attempt = attempts.find(number);

@@ -45,6 +45,11 @@ for seconds in 0 1000; do
 done
 search 1 'with schedule' fuzz --runs=200 -- "$clients/starts_thread_early_wrong"
 
+test_case 'syslog is no pause'
+sweep 1 --faults='service.accept.*' -- "$clients/retries_at_once_wrong" logs
+prints 'it tries to connect 25 times without a pause'
+sweep 0 --faults='service.accept.*' -- "$clients/retries_at_once_right" logs
+
 test_case 'wrong handles in the run without faults'
 sweep 1 --faults=service.reply.delay -- "$clients/mixes_handles_wrong"
 prints 'finding: unknown handle'

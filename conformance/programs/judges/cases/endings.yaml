@@ -130,6 +130,14 @@
   unless:
     it goes on trying: 1s NOT_READY
     it connects at last: 30s CONNECTS
+- finds: retries without a pause [connects] it tries to connect 12 times  # syslog reads the clock
+  given: READER; fault service.accept.refuse errno=EAGAIN nth=1 for=30s; COMPLAINS; 1m ends exit 1
+  breaks: 12x20us LOGS_AND_NOT_READY
+  keeps:
+    - 12x20us SLEEPS_LOGS_AND_NOT_READY
+    - 12x1ms LOGS_AND_NOT_READY
+    - 12x20us NOT_READY  # a wait that has no line
+    - 12x20us NOT_READY; note logged <12>giving up
 - finds: retries without a pause [connects] it tries to connect 10 times  # a client of CPG
   given: |
     fault service.accept.refuse errno=EAGAIN nth=1 for=30s; COMPLAINS; 1m ends exit 1

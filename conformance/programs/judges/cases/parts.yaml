@@ -15,6 +15,8 @@ COMPLAINS: says no answer
 NOT_READY: initialize -> CS_ERR_TRY_AGAIN
 READS_CLOCK_AND_NOT_READY: 0 | clock_gettime 1 result=0; NOT_READY
 WAITS_AND_NOT_READY: 0 | pthread_cond_timedwait result=110; NOT_READY
+LOGS_AND_NOT_READY: note logged <12>not ready; NOT_READY
+SLEEPS_LOGS_AND_NOT_READY: 0 | usleep 1 result=0; LOGS_AND_NOT_READY
 
 # What happens to it.
 REFUSED: fault service.reply.error error=CS_ERR_NO_MEMORY
