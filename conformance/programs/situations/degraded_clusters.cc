@@ -1,5 +1,10 @@
+#include <arpa/inet.h>
+#include <netinet/in.h>
+
 #include <algorithm>
+#include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -23,9 +28,37 @@ FirstKey NumberSetting(std::string key, uint32_t number) {
   return {std::move(key), Value::Integer(ValueType::kUInt32, number)};
 }
 
+// Returns a text that is equal for all spellings of an address, or of a host's name. corosync also
+// recognises its node by the name without the domain.
+std::string CanonicalHost(const std::string& host) {
+  in6_addr ip = {};
+  if (inet_pton(AF_INET, host.c_str(), &ip) == 1) return host;
+  if (inet_pton(AF_INET6, host.c_str(), &ip) == 1)
+    return {reinterpret_cast<const char*>(&ip), sizeof ip};
+  return LowerCase(host.substr(0, host.find('.')));
+}
+
+// Returns the CanonicalHost of each name and address that a node has at the end of the run.
+std::set<std::string> HostsOfNodes(const ProgramOutcome& run) {
+  std::set<std::string> hosts;
+  for (const FirstKey& one : KeysAtEnd(run)) {
+    const std::string& key = one.key;
+    if (key.starts_with("nodelist.node.") && (key.ends_with(".name") || key.ends_with("_addr")))
+      hosts.insert(CanonicalHost(one.value.bytes));
+    if (!key.starts_with("runtime.members.") || !key.ends_with(".ip")) continue;
+    // "r(0) ip(10.0.0.1) " has the addresses of a node that is listed by names.
+    for (std::string_view rest = one.value.bytes; !rest.empty();) {
+      if (TakeTo(rest, "(").ends_with("ip"))
+        hosts.insert(CanonicalHost(std::string(TakeTo(rest, ")"))));
+    }
+  }
+  return hosts;
+}
+
 // The nodes and links of the cluster in the baseline run.
 struct ClusterShape {
-  explicit ClusterShape(const std::string& keys) {
+  explicit ClusterShape(const ProgramOutcome& run) : hosts(HostsOfNodes(run)) {
+    const std::string& keys = run.keys;
     const auto has = [&keys](const std::string& key) { return !ValueIn(keys, key).empty(); };
     const auto number = [&keys](const std::string& key, uint32_t usual) {
       const std::string_view value = ValueIn(keys, key);
@@ -42,6 +75,13 @@ struct ClusterShape {
     local = number("nodelist.local_node_pos", 0);
   }
 
+  // Returns a name or an address that no node has yet: `prefix`, and `number` or the next free one.
+  Value TakeHost(const std::string& prefix, uint32_t number) {
+    while (!hosts.insert(CanonicalHost(prefix + std::to_string(number))).second) ++number;
+    return Value::String(prefix + std::to_string(number));
+  }
+
+  std::set<std::string> hosts;
   uint32_t nodes = 0;
   uint32_t links = 0;
   uint32_t votes = 0;
@@ -62,12 +102,12 @@ Step ReloadWith(std::vector<FirstKey> keys, std::vector<std::string> deleted = {
 void ListFurtherNode(ClusterShape& shape, Step& reload) {
   const uint32_t node = shape.nodes++;
   const uint32_t id = ++shape.last_id;
-  reload.keys.push_back({KeyOfNode(node, "name"), Value::String("node" + std::to_string(id))});
+  reload.keys.push_back({KeyOfNode(node, "name"), shape.TakeHost("node", id)});
   reload.keys.push_back(NumberSetting(KeyOfNode(node, "nodeid"), id));
   for (uint32_t link = 0; link < shape.links; ++link) {
-    const std::string address = (shape.has_ipv6 ? "fd00:c::" : "10.0.") + std::to_string(link) +
-                                (shape.has_ipv6 ? ":" : ".") + std::to_string(node + 101);
-    reload.keys.push_back({AddressKey(node, link), Value::String(address)});
+    const std::string network = (shape.has_ipv6 ? "fd00:c::" : "10.0.") + std::to_string(link) +
+                                (shape.has_ipv6 ? ":" : ".");
+    reload.keys.push_back({AddressKey(node, link), shape.TakeHost(network, node + 101)});
   }
 }
 
@@ -92,7 +132,7 @@ Trial WithDeadLink(ClusterShape shape) {
   }
   for (uint32_t node = 0; node < shape.nodes; ++node) {
     trial.steps[0].keys.push_back(
-        {AddressKey(node, shape.links), Value::String("127.0.0." + std::to_string(node + 1))});
+        {AddressKey(node, shape.links), shape.TakeHost("127.0.0.", node + 1)});
   }
   return trial;
 }
@@ -140,7 +180,7 @@ void AddLargeNodelist(const Baseline& baseline, std::vector<Trial>& trials) {
   if (!baseline.real_corosync && !reads("nodelist") && !reads("runtime.members") &&
       !reads("stats.knet"))
     return;
-  ClusterShape shape(baseline.run.keys);
+  ClusterShape shape(baseline.run);
   if (shape.nodes == 0 || shape.nodes >= kLargeNodelist) return;
   Trial trial = {{}, {ReloadWith({})}};
   while (shape.nodes < kLargeNodelist) {
@@ -155,7 +195,7 @@ void AddLargeNodelist(const Baseline& baseline, std::vector<Trial>& trials) {
 }
 
 void AddDegradedClusters(const Baseline& baseline, std::vector<Trial>& trials) {
-  const ClusterShape shape(baseline.run.keys);
+  const ClusterShape shape(baseline.run);
   if (!baseline.real_corosync || shape.nodes == 0) return;
   const bool has_quorum = !ValueIn(baseline.run.keys, "quorum.provider").empty();
   // Add the trials in the alphabetical order of their texts, because a finding takes its id from
