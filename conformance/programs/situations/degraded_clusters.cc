@@ -156,19 +156,21 @@ Trial WithoutNodeNames(const ClusterShape& shape) {
 }
 
 // Gives the program's node the last position, and the last node that of the program's.
-void MoveLocalNodeToEnd(const std::string& keys, const ClusterShape& shape, Step& reload) {
+void MoveLocalNodeToEnd(const ProgramOutcome& run, const ClusterShape& shape, Step& reload) {
+  const std::string local = KeyOfNode(shape.local, "");
   const std::string last = KeyOfNode(shape.nodes - 1, "");
-  std::vector<FirstKey> swapped = reload.keys;
-  for (size_t i = 0; i < reload.keys.size(); ++i) {
-    const FirstKey& added = reload.keys[i];
-    if (!added.key.starts_with(last)) continue;
-    const std::string local = KeyOfNode(shape.local, added.key.substr(last.size()));
-    const auto own = ParseValue(ValueIn(keys, local));
-    if (!own) return;
-    swapped[i].value = *own;
-    swapped.push_back({local, added.value});
+  std::vector<FirstKey> own = KeysAtEnd(run);
+  std::erase_if(own, [&local](const FirstKey& one) { return !one.key.starts_with(local); });
+  if (own.empty()) return;
+  for (FirstKey& added : reload.keys) {
+    if (added.key.starts_with(last)) added.key.replace(0, last.size(), local);
   }
-  reload.keys = std::move(swapped);
+  for (const FirstKey& one : own) {
+    // Deleting the whole prefix would remove a section of corosync.conf, and renumber the others.
+    if (std::ranges::count(reload.keys, one.key, &FirstKey::key) == 0)
+      reload.deleted.push_back(one.key);
+    reload.keys.push_back({last + one.key.substr(local.size()), one.value});
+  }
 }
 
 }  // namespace
@@ -190,7 +192,7 @@ void AddLargeNodelist(const Baseline& baseline, std::vector<Trial>& trials) {
     joins.op = Op::kMember;
     joins.node = shape.last_id;
   }
-  MoveLocalNodeToEnd(baseline.run.keys, shape, trial.steps[0]);
+  MoveLocalNodeToEnd(baseline.run, shape, trial.steps[0]);
   trials.push_back(std::move(trial));
 }
 

@@ -71,6 +71,24 @@ TEST(FurtherNodes, AvoidOnlyTheNamesAndAddressesOfOthers) {
             R"(string:"node6" string:"10.0.0.103")");
 }
 
+TEST(LargeNodelist, HasAllKeysOfTheLocalNodeAtItsEnd) {
+  for (const char* const missing : {"", "0.name", "0.nodeid"}) {
+    NodeValues listed = OneListedNode("east", "10.0.0.1");
+    listed["0.quorum_votes"] = "uint32:3";
+    listed.erase(missing);
+    const Trial trial = TrialsForNodes(&AddLargeNodelist, listed).at(0);
+    EXPECT_EQ(DegradationOf(trial), kWithLargeNodelist) << missing;
+    const NodeValues nodes = NodesAfter(trial, listed);
+    NodeValues last;
+    for (const auto& [key, value] : nodes) {
+      if (key.starts_with("19.")) last["0" + key.substr(2)] = value;
+    }
+    EXPECT_EQ(last, listed) << missing;
+    EXPECT_TRUE(nodes.contains("0.name") && nodes.contains("0.nodeid")) << missing;
+    EXPECT_FALSE(nodes.contains("0.quorum_votes")) << missing;
+  }
+}
+
 }  // namespace
 }  // namespace programs
 }  // namespace cmapsim

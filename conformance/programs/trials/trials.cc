@@ -301,9 +301,13 @@ std::string_view DegradationOf(const Trial& trial) {
   const std::string& key = reload.keys.front().key;
   if (key == kDeviceHostKey) return "with a quorum device";
   if (key == "quorum.expected_votes") return "without quorum";
-  const std::string last_id = "nodelist.node." + std::to_string(kLargeNodelist - 1) + ".nodeid";
-  return std::ranges::count(reload.keys, last_id, &FirstKey::key) > 0 ? kWithLargeNodelist
-                                                                      : "with a dead link";
+  // The last node may have no id. A dead link adds a node, and so an id, only to a single node.
+  const std::string last = "nodelist.node." + std::to_string(kLargeNodelist - 1) + ".";
+  const auto is_of_last = [&last](const FirstKey& one) { return one.key.starts_with(last); };
+  const auto is_id = [](const FirstKey& one) { return one.key.ends_with(".nodeid"); };
+  const bool is_large =
+      std::ranges::any_of(reload.keys, is_of_last) && std::ranges::any_of(reload.keys, is_id);
+  return is_large ? kWithLargeNodelist : "with a dead link";
 }
 
 bool IsOptionalKeyStart(const Trial& trial) {
