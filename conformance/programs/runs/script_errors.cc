@@ -215,7 +215,11 @@ std::optional<ScriptError> ErrorOfNode(std::span<const std::string> lines, size_
   std::string place;
   for (; place.empty() && frame != rest.end() && is_frame(*frame); ++frame)
     place = PlaceInFrameOfNode(*frame);
-  const auto is_marker = [](const std::string& line) { return Trimmed(line).starts_with('^'); };
+  const auto is_marker = [](const std::string& line) {
+    constexpr size_t kLongestMarker = 1020;  // Node.js cuts the line there, even before its ^
+    return Trimmed(line).starts_with('^') ||
+           (line.size() == kLongestMarker && Trimmed(line).empty());
+  };
   const auto is_version = [](const std::string& line) { return line.starts_with("Node.js v"); };
   const bool is_uncaught =
       std::ranges::any_of(lines.first(at).last(std::min<size_t>(at, 2)), is_marker) &&

@@ -53,6 +53,15 @@ TEST(ScriptErrors, OfNodeAreUncaughtBetweenItsMarkerAndItsVersion) {
             "");
 }
 
+TEST(ScriptErrors, OfNodeHaveOnlyBlanksAsMarkerBeyondColumn1020) {
+  const std::string error =
+      "\n\nTypeError: no trim\n    at main (/opt/a.js:1:3001)\n\nNode.js v20.1.0\n";
+  const std::string source = "/opt/a.js:1\n" + std::string(3000, ';') + "rows[1].trim()\n";
+  EXPECT_EQ(Uncaught(source + std::string(1020, ' ') + error), "a.js:1 TypeError: no trim");
+  EXPECT_NE(Uncaught(source + "\t" + std::string(1019, ' ') + error), "");
+  EXPECT_EQ(Uncaught(source + "  " + error), "");
+}
+
 TEST(ScriptErrors, OfGoAreRuntimeErrorsThatItHasNotRecoveredFrom) {
   const std::string panic = "panic: runtime error: index out of range [1] with length 1";
   const std::string head = "\n\ngoroutine 1 [running]:\n";
