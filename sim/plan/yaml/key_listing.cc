@@ -51,11 +51,14 @@ std::vector<std::string> LinesOfListing(std::string_view text) {
   return lines;
 }
 
-// Whether the line is empty, a comment, or a shell's prompt with or without the command.
-bool IsAroundListing(std::string_view line) {
+// Whether the line is empty, a comment, or a shell's prompt with or without the command. Below a
+// string, a line that ends in > may be the rest of its markup, so only "me@east:~>" is a prompt.
+bool IsAroundListing(std::string_view line, bool follows_string) {
   line = Trimmed(line);
-  return line.empty() || line.starts_with('#') || line.find("corosync-cmapctl") != line.npos ||
-         std::string_view("#$%>").find(line.back()) != line.npos;
+  const auto has = [line](std::string_view part) { return line.find(part) != line.npos; };
+  if (line.empty() || line.starts_with('#')) return true;
+  if (follows_string && line.ends_with('>')) return has("@") && !has("<");
+  return has("corosync-cmapctl") || std::string_view("#$%>").find(line.back()) != line.npos;
 }
 
 // corosync-cmapctl -b prints a backslash twice, and other bytes as \xNN. Where char is signed, a
@@ -112,12 +115,16 @@ Plan ReadKeyListing(std::string_view text) {
   std::vector<FirstKey>& keys = plan.keys.emplace();
   std::map<std::string, std::pair<int, Value>> earlier;  // the line and the value of each key
   YamlNode place = {.kind = YamlNode::Kind::kScalar, .line = 0, .text = {}, .children = {}};
+  bool follows_string = false;
   for (const std::string& line : LinesOfListing(text)) {
     ++place.line;
     const auto listed = SplitListedKey(line);
-    if (listed ? !listed->payload : IsAroundListing(line)) continue;
+    if (listed) follows_string = listed->type == ValueType::kString;
+    if (listed ? !listed->payload : IsAroundListing(line, follows_string)) continue;
     if (!listed) {
-      Fail(place, Quoted(line) + " is no line of corosync-cmapctl; expected KEY (TYPE) = VALUE");
+      Fail(place,
+           Quoted(line) + " is no line of corosync-cmapctl; expected KEY (TYPE) = VALUE" +
+               (follows_string ? ", because a listing cannot hold a string of several lines" : ""));
     }
     place.text = listed->key;
     const std::string key = ReadFirstKeyName(place, 1);

@@ -56,6 +56,18 @@ TEST(KeyListing, MayBeSavedFromATerminal) {
   }
 }
 
+TEST(KeyListing, DoesNotTakeTheRestOfAStringForAPrompt) {
+  for (const std::string rest :
+       {" <b/>\n</a>", "</a>", "x ->", "<b to='me@east'/>", "<b run='corosync-cmapctl'/>"}) {
+    EXPECT_TRUE(KeysOfListing("a.a (str) = <a>\n" + rest).starts_with("l:2:1: ")) << rest;
+  }
+  const std::string error = KeysOfListing("a.a (str) = <a>\n\n</a>\n");
+  EXPECT_TRUE(error.starts_with("l:3:1: ") && error.ends_with("a string of several lines"))
+      << error;
+  EXPECT_EQ(KeysOfListing("east>\na.a (str) = x\nme@east:~> \na.b (u8) = 1\neast>"),
+            "a.a string:\"x\"\na.b uint8:1\n");
+}
+
 TEST(KeyListing, NamesEachLineThatItCannotLoad) {
   const auto second = [](const std::string& line) {
     return KeysOfListing("a.a (u8) = 1\n" + line);
