@@ -38,9 +38,32 @@ std::string NoteOnRefusedService(const ProgramOutcome& run) {
          ": only cmap is simulated; --corosync gives it all services";
 }
 
-constexpr char kAdviceOnSystemd[] =
-    "it asks for systemd, which does not run here: put a stub of systemctl into its PATH, as "
-    "docs/guides/programs.md shows under \"Scripts that ask systemd\"";
+// A program that looks for systemd may not need it, so this only follows other advice.
+std::string AdviceOnSystemd(const ProgramOutcome& run) {
+  if (!run.seeks_systemd) return {};
+  return ". It also looks for systemd, which does not run here: if it needs systemd, put a stub of "
+         "systemctl into its PATH, as docs/guides/programs.md shows under \"Scripts that ask "
+         "systemd\"";
+}
+
+// Continues the sentence that says with which unexpected status the program exits.
+std::string AdviceOnExit(const ProgramOutcome& run, const std::vector<int>& exits) {
+  if (Vocabulary().Says(Topic::kTerminal, run.errors + "\n" + run.output)) {
+    return "; it needs a terminal, and has none here: give it options for scripts, and its input "
+           "as steps of a --plan";
+  }
+  // A script that stops at systemd has not asked for any key.
+  const bool may_need_keys = !run.seeks_systemd || HasServiceRequest(run.trace);
+  if (run.errors.empty() && run.output.empty()) {
+    return std::string(" without a message; it may need arguments") +
+           (may_need_keys ? ", a terminal, which is not there, or a --plan with its keys"
+                          : ", or a terminal, which is not there") +
+           "; if this is right, say --expect-exit=N";
+  }
+  return "; expected " + ExitsText(exits) + ". Give it " +
+         (may_need_keys ? "a --plan with the keys" : "the arguments") +
+         " that it needs, or say --expect-exit=N";
+}
 
 }  // namespace
 
@@ -74,23 +97,8 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
         "; a world lacks the system call " + run.lacking_call + ", so it has got ENOSYS for that";
   }
   if (!run.refused.empty() && EndsItself(run)) return fails + "; " + NoteOnRefusedService(run);
-  if (run.ending.kind == EndingKind::kExit) {
-    // Keys cannot be what a program misses that has not asked for any.
-    if (run.seeks_systemd && !HasServiceRequest(run.trace)) return fails + "; " + kAdviceOnSystemd;
-    if (run.seeks_systemd) fails.append("; ").append(kAdviceOnSystemd);
-    if (Vocabulary().Says(Topic::kTerminal, run.errors + "\n" + run.output)) {
-      return fails +
-             "; it needs a terminal, and has none here: give it options for scripts, and "
-             "its input as steps of a --plan";
-    }
-    if (run.errors.empty() && run.output.empty()) {
-      return fails +
-             " without a message; it may need arguments, a terminal, which is not there, or a "
-             "--plan with its keys; if this is right, say --expect-exit=N";
-    }
-    return fails + "; expected " + ExitsText(exits) +
-           ". Give it a --plan with the keys that it needs, or say --expect-exit=N";
-  }
+  if (run.ending.kind == EndingKind::kExit)
+    return fails + AdviceOnExit(run, exits) + AdviceOnSystemd(run);
   if (run.ending.signal == SIGTERM) return {};  // the program has no handler
   return EndsItself(run) ? fails : "";
 }
@@ -149,9 +157,9 @@ std::string WhyUnused(const ProgramOutcome& run) {
   if (HasServiceRequest(run.trace)) return {};
   if (!run.refused.empty()) return NoteOnRefusedService(run);
   if (run.listens) return "it never calls libcmap: " + AdviceForServers();
-  if (run.seeks_systemd) return std::string("it never calls libcmap; ") + kAdviceOnSystemd;
   return "it never calls libcmap, so that no fault of CMAP can reach it: give it the arguments and "
-         "the --plan with which it does, and keep a daemon in the foreground";
+         "the --plan with which it does, and keep a daemon in the foreground" +
+         AdviceOnSystemd(run);
 }
 
 std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
