@@ -31,7 +31,7 @@ bool RunningInput::BeginRun(std::span<const uint8_t> bytes) {
   first_keys_ = decoder_->FirstKeysWith(extras_.first_keys);
   faults_ = plan_.faults;
   suspended_ = 0;
-  last_injection_ns_ = 0;
+  last_effect_ns_ = 0;
   later_steps_.clear();
   beyond_plan_.clear();
   tested_ = {};
@@ -92,12 +92,12 @@ void RunningInput::SuspendFaults(int change) {
 }
 
 void RunningInput::NoteInjection() {
-  last_injection_ns_ = host_.Now();
+  ExtendPlan(host_.Now());
   tested_.had_fault = true;
 }
 
 Nanos RunningInput::EndOfPlan() const {
-  Nanos over_ns = std::max(last_injection_ns_, target().begin_ns);
+  Nanos over_ns = std::max(last_effect_ns_, target().begin_ns);
   for (size_t i = 0; i < faults_.size(); ++i) {
     if (host_.injector().injections()[i] > 0 && RowOf(faults_[i].kind).Takes(FaultField::kDelay))
       over_ns += faults_[i].delay_ns;

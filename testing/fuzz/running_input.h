@@ -4,6 +4,7 @@
 //   if (RunningInput* const input = RunningInput::Current()) input->Fail("double-free: ...");
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -96,6 +97,8 @@ class RunningInput {
   void SuspendFaults(int change);
   [[nodiscard]] bool MayInject() const { return suspended_ == 0; }
   void NoteInjection();
+  // An effect of a step or fault lasts at least until then.
+  void ExtendPlan(Nanos until_ns) { last_effect_ns_ = std::max(last_effect_ns_, until_ns); }
   // When the last step or fault is over. A fault that the client has yet to reach will move that.
   [[nodiscard]] Nanos EndOfPlan() const;
   // Adds a step that is due now. The caller completes it, and carries it out.
@@ -132,7 +135,7 @@ class RunningInput {
   std::optional<cmap::KeyTable> first_keys_;
   std::vector<Fault> faults_;  // as the input has them, also while they are suspended
   int suspended_ = 0;
-  Nanos last_injection_ns_ = 0;
+  Nanos last_effect_ns_ = 0;
   std::vector<Step> later_steps_;
   std::vector<std::string> beyond_plan_;
   TestedByInput tested_;

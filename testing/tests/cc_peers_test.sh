@@ -8,6 +8,7 @@ cd "$work" || exit 1
 
 program=(-Wall -Wextra -Werror "$from/cluster_member.c" -lcmap -lcfg -lcpg -lquorum -lvotequorum)
 gcc -o plain "${program[@]}" && cmapsim-cc -o fuzzer "${program[@]}" || exit 1
+cmapsim-cc -o target -Wall -Wextra -Werror "$from/cluster_target.c" -lcmap -lcfg -lcpg -lquorum -lvotequorum || exit 1
 export ASAN_OPTIONS=symbolize=0 # no stack is needed
 
 test_case 'a correct program has no finding, and each of its callbacks is reached'
@@ -35,6 +36,17 @@ finds 1 long-write 'WRITE of size 1'
 finds 1 short-message heap-buffer-overflow
 says 'CMAPSIM_FUZZ_FAULTS=delays,errors,allocations searches without such messages'
 CMAPSIM_FUZZ_FAULTS=delays,errors,allocations fuzz 0 fuzzer 1000 -- short-message
+
+# replay STATUS WAY ACTIONS: runs the fuzz target on one input.
+replay() {
+  CMAPSIM_FUZZ_WRITE_SEED=input ends 0 ./target
+  printf %b "$3" >>input
+  WAY=$2 ends "$1" ./target input
+}
+
+test_case 'the plan lasts until corosync has restarted after a forced shutdown'
+replay 0 reconnects '\xe6\x17\0\0\1'
+WAY=reconnects fuzz 0 target 2000
 
 # Each event is a step of a real cluster, and an action that comes 10 s after the last one. The
 # program runs on node 1 of the nodes a, b and c.

@@ -124,7 +124,7 @@ cs_error_t OpenCfg(std::string_view function, uint64_t* handle, corosync_cfg_cal
 cs_error_t KillNode(uint32_t id) {
   if (!TheCluster().IsMember(id)) return CS_ERR_NOT_EXIST;
   if (id == TheCluster().local_id) {
-    ShutDownService();
+    ShutDownService(/*is_fault=*/false);
     return CS_OK;
   }
   // The other nodes notice that when the token is lost.

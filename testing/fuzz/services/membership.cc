@@ -289,10 +289,14 @@ void ChangeMembers(const NodeIds& leaving, const NodeIds& joining) {
   UpdateMembership();
 }
 
-void ShutDownService() {
-  SetServiceTimer(g_host->Now() + kMillisecond, [] {
+void ShutDownService(bool is_fault) {
+  const auto after = [is_fault](Nanos delay_ns) {
+    if (is_fault) RunningInput::Current()->ExtendPlan(g_host->Now() + delay_ns);
+    return g_host->Now() + delay_ns;
+  };
+  SetServiceTimer(after(kMillisecond), [after] {
     TakeServiceStep(ServiceAction::kKill);
-    RunAt(g_host->Now() + kSecond, [] { TakeServiceStep(ServiceAction::kStart); });
+    RunAt(after(kSecond), [] { TakeServiceStep(ServiceAction::kStart); });
   });
 }
 

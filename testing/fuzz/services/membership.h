@@ -50,8 +50,9 @@ void CountVotesOfDevice();
 void UpdateMembership();
 // Adds these `member` steps to the plan of the running input, and carries them out.
 void ChangeMembers(const NodeIds& leaving, const NodeIds& joining);
-// The local corosync exits soon, and starts again a second later.
-void ShutDownService();
+// The local corosync exits soon, and starts again a second later. If that is a fault of the input,
+// the plan lasts until then. A program could ask for shutdowns of its own forever.
+void ShutDownService(bool is_fault);
 // The services synchronise a new ring one after another. Until then, requests and other events
 // wait.
 [[nodiscard]] Nanos TimeUntilSynchronised();

@@ -18,6 +18,7 @@ namespace {
 
 struct ShutdownRequest {
   corosync_cfg_shutdown_flags_t flags;
+  bool is_of_other_client;
   std::map<uint64_t, std::optional<bool>> replies = {};  // by the handles that were asked
   std::optional<cs_error_t> result = {};
 };
@@ -45,15 +46,16 @@ void DecideShutdown(bool has_timed_out = false) {
   if (count(std::nullopt) > 0 && !has_timed_out) return;
   const bool exits = count(true) == std::ssize(g_request->replies) ||
                      g_request->flags == COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS;
-  std::exchange(g_request, nullptr)->result = exits ? CS_OK : CS_ERR_BUSY;
-  if (exits) ShutDownService();
+  ShutdownRequest& request = *std::exchange(g_request, nullptr);
+  request.result = exits ? CS_OK : CS_ERR_BUSY;
+  if (exits) ShutDownService(/*is_fault=*/request.is_of_other_client);
 }
 
 // `requester` is null for another client.
 const ShutdownRequest* BeginShutdown(corosync_cfg_shutdown_flags_t flags,
                                      const ServiceConnection* requester) {
   const ShutdownRequest* const request = g_request =
-      &g_requests.emplace_back(ShutdownRequest{flags});
+      &g_requests.emplace_back(ShutdownRequest{flags, requester == nullptr});
   for (ServiceConnection& each : ServiceConnections()) {
     if (TracksShutdown(each) && &each != requester) AskAboutShutdown(each);
   }
@@ -69,7 +71,7 @@ const ShutdownRequest* BeginShutdown(corosync_cfg_shutdown_flags_t flags,
 
 cs_error_t TryShutdown(const ServiceConnection& of, corosync_cfg_shutdown_flags_t flags) {
   if (flags == COROSYNC_CFG_SHUTDOWN_FLAG_IMMEDIATE) {
-    ShutDownService();
+    ShutDownService(/*is_fault=*/false);
     return CS_OK;
   }
   if (g_request != nullptr) return CS_ERR_EXIST;
