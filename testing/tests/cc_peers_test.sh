@@ -48,6 +48,9 @@ test_case 'the plan lasts until corosync has restarted after a forced shutdown'
 replay 0 reconnects '\xe6\x17\0\0\1'
 WAY=reconnects fuzz 0 target 2000
 
+test_case 'only votequorum answers while a new ring waits for the quorum device'
+replay 0 has-device '\xe6\x0c\0\0\0'
+
 # Each event is a step of a real cluster, and an action that comes 10 s after the last one. The
 # program runs on node 1 of the nodes a, b and c.
 declare -A events=(

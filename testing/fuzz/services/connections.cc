@@ -79,6 +79,31 @@ bool IsRefused(std::string_view function) {
   return true;
 }
 
+// While a new ring waits for the quorum device, corosync serves only votequorum (ipc_glue.c).
+bool IsHeldForDevice(const ServiceConnection& connection) {
+  return connection.IsAlive() && TheVotes().is_synchronising() &&
+         connection.service != "votequorum";
+}
+
+// Returns false if the request is refused instead: libcpg does not wait to send a message.
+bool AwaitEndOfRing(std::string_view function, const ServiceConnection& connection) {
+  RunningInput& input = *RunningInput::Current();
+  while (connection.IsAlive()) {
+    if (TimeUntilSynchronised() > 0) {
+      g_host->waits().Sleep(g_host->Now() + TimeUntilSynchronised(), function.data());
+      continue;
+    }
+    if (!IsHeldForDevice(connection)) break;
+    input.RecordFactOutsidePlan("corosync has not served " + std::string(function) +
+                                " while a new ring waited for the quorum device's poll");
+    input.ExtendPlan(TheDevice().usual_end_of_wait_ns());
+    if (function == "cpg_mcast_joined") return false;
+    g_host->waits().Until(
+        kForever, [&] { return !IsHeldForDevice(connection); }, function.data());
+  }
+  return true;
+}
+
 void CloseIfUnused(ServiceConnection& connection) {
   if (connection.is_finalized && connection.dispatches == 0)
     g_host->descriptors().Close(std::exchange(connection.fd, -1));
@@ -191,8 +216,7 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
 
 cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer) {
   return WithConnection(function, handle, [&](ServiceConnection& connection) {
-    while (connection.IsAlive() && TimeUntilSynchronised() > 0)
-      g_host->waits().Sleep(g_host->Now() + TimeUntilSynchronised(), function.data());
+    if (!AwaitEndOfRing(function, connection)) return CS_ERR_TRY_AGAIN;
     if (!connection.IsAlive()) return CS_ERR_LIBRARY;
     return IsRefused(function) ? CS_ERR_TRY_AGAIN : answer(connection);
   });

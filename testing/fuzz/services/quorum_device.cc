@@ -2,6 +2,8 @@
 
 #include <corosync/votequorum.h>
 
+#include <algorithm>
+
 #include "sim/host/machine/virtual_host.h"
 
 namespace cmapsim {
@@ -56,6 +58,8 @@ void QuorumDevice::AwaitPollForNewRing(const KeyReader& keys) {
   is_awaited_ = true;
   alive_until_ns_ =
       DeadlineFromKey(keys, "quorum.device.sync_timeout", VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT);
+  usual_end_of_wait_ns_ = std::min(
+      alive_until_ns_, g_host->Now() + VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT * kMillisecond);
 }
 
 unsigned QuorumDevice::Flags() const {

@@ -30,6 +30,8 @@ class QuorumDevice {
   [[nodiscard]] unsigned Flags() const;  // VOTEQUORUM_INFO_QDEVICE_*
   [[nodiscard]] bool IsAwaited() const { return is_awaited_ && IsAlive(); }
   [[nodiscard]] Nanos alive_until_ns() const { return alive_until_ns_; }
+  // When the wait for the poll times out, but no later than by default: inputs change that key.
+  [[nodiscard]] Nanos usual_end_of_wait_ns() const { return usual_end_of_wait_ns_; }
 
  private:
   [[nodiscard]] cs_error_t CheckName(std::string_view name) const;
@@ -37,6 +39,7 @@ class QuorumDevice {
 
   std::string name_;
   Nanos alive_until_ns_ = 0;
+  Nanos usual_end_of_wait_ns_ = 0;
   bool is_awaited_ = false;
   bool casts_vote_ = false;
   bool master_wins_ = false;
