@@ -64,6 +64,8 @@ declare -A events=(
   [heal]='heal: all|\xe6\x0e\0\0\0'
   [b-joins]='run: "./plain peer >/dev/null 2>&1 & echo $! >/run/peer", on: b|\xe6\x11\0\0\0'
   [c-joins]='run: "./plain peer >/dev/null 2>&1 &", on: c|\xe6\x11\1\0\0'
+  [d-joins]='run: "./plain peer >/dev/null 2>&1 &", on: d|\xe6\x11\2\0\0'
+  [b-joins-again]='run: "./plain peer >/dev/null 2>&1 &", on: b|\xe6\x11\0\0\x0e'
   [b-dies]='run: "xargs kill </run/peer", on: b|\xe6\x14\0\0\1'
   [b-visits]='run: ./plain visitor, on: b|\xe6\x18\0\0\0\xc6\x14\0\0\0'
   [d-is-added]='add: d|\xed\xb6\x7e\xc7\x63\0\0\0'
@@ -111,6 +113,7 @@ steps:
 
 needs_corosync
 compare a,b,c '' b-joins c-joins a-is-cut-off heal b-dies
+compare a,b,c,d '' b-joins b-joins-again c-joins d-joins a-is-cut-off heal
 compare a,b,c '' b-visits b-joins b-fails c-fails b-starts
 compare a,b,c '' d-is-added shutdown shutdown forced-shutdown
 compare a,b,c '' b-joins b-restarts c-is-removed b-fails

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <functional>
 #include <map>
 #include <memory>
+#include <tuple>
 #include <utility>
 
 #include "sim/host/machine/virtual_host.h"
@@ -128,6 +130,15 @@ Processes MoveProcesses(Processes& from, Processes& to, cpg_reason_t reason, con
   std::ranges::sort(moved, {}, kByNodeAndPid);
   to.insert(to.end(), moved.begin(), moved.end());
   return moved;
+}
+
+// corosync reverses the join lists, which arrive in the order of the token. Any node can be the
+// first to send. Here it is the last member, as in the comparisons of cc_peers_test.sh.
+Processes InOrderOfJoinLists(Processes joined) {
+  std::ranges::sort(joined, std::greater(), [](const cpg_address& each) {
+    return std::tuple(each.nodeid != TheCluster().members.back(), each.nodeid, each.pid);
+  });
+  return joined;
 }
 
 // After a leave, corosync answers a join of another group with CS_ERR_BUSY, and libcpg repeats it
@@ -321,8 +332,8 @@ void SynchroniseGroups(const RingChange& change) {
   }
   g_restarted.clear();
   for (Group& group : g_groups) {
-    AnnounceGroupChange(
-        group, {}, MoveProcesses(group.unreachable, group.peers, CPG_REASON_NODEUP, is_member));
+    Processes joined = MoveProcesses(group.unreachable, group.peers, CPG_REASON_NODEUP, is_member);
+    AnnounceGroupChange(group, {}, InOrderOfJoinLists(std::move(joined)));
   }
   for (ServiceConnection& each : ServiceConnections()) {
     if (each.service == "cpg" && !each.is_finalized) SendTotemConfchg(each);
