@@ -2,12 +2,14 @@
 
 #include <array>
 #include <cstdlib>
+#include <optional>
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/host_calls.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/sanitizer.h"
+#include "testing/fuzz/report_deadline.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/search/callbacks.h"
 #include "testing/fuzz/search/search_summary.h"
@@ -36,7 +38,11 @@ bool IsHandler(const struct sigaction& action) {
 void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
   if (GivesUpAtTrap(signal, *info, *static_cast<ucontext_t*>(context))) return;
   const HarnessScope harness;
-  if (signal == SIGALRM && HasTimedOut()) {
+  const bool is_timeout = signal == SIGALRM && HasTimedOut();
+  std::optional<ReportDeadline> deadline;
+  if (is_timeout || IsSignalOfDefect(signal))
+    deadline.emplace(is_timeout ? kStatusOfTimeout : kStatusOfCrash);
+  if (is_timeout) {
     ++TheEvidence().timeouts;
     RunningInput::Current()->Report(
         "timeout: the input has taken as long as the fuzzer's -timeout allows",
@@ -64,9 +70,12 @@ void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
 
 void FailIfClientSpins(int /*signal*/) {
   if (RunningInput::Current() == nullptr) return;
-  if (const auto now = RunningInput::Current()->progress(); std::exchange(g_progress, now) == now)
-    RunningInput::Current()->Fail(
-        "spin: the client has used the processor for 10 s without any call", Stacks::kOfAllThreads);
+  if (const auto now = RunningInput::Current()->progress(); std::exchange(g_progress, now) != now)
+    return;
+  const HarnessScope harness;
+  const ReportDeadline deadline(kStatusOfCrash);
+  RunningInput::Current()->Fail("spin: the client has used the processor for 10 s without any call",
+                                Stacks::kOfAllThreads);
 }
 
 void OnAllocation(void* /*block*/, size_t size) {

@@ -67,6 +67,9 @@ void DetectEngine(std::span<char*> arguments, bool has_main) {
     if (word.starts_with(kSeeds)) AddSeeds(word.substr(kSeeds.size()), engine.paths);
     if (BeginsWithOneOf(word, {"-timeout=", "-rss_limit_mb=", "-malloc_limit_mb="}))
       engine.limits.emplace_back(word);
+    const std::string_view value = word.substr(word.find('=') + 1);
+    if (word.starts_with("-artifact_prefix=")) engine.artifact_prefix = value;
+    if (word.starts_with("-exact_artifact_path=")) engine.artifact_path = value;
     if (word.starts_with('-')) continue;
     engine.has_files |= IsInputFile(engine.paths.emplace_back(word));
   }

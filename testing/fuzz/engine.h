@@ -28,6 +28,8 @@ struct Engine {
   bool detects_leaks = true;
   int64_t close_fd_mask = 0;
   std::vector<std::string> limits;  // the given options that a finding may depend on
+  std::string artifact_prefix;      // the value of -artifact_prefix
+  std::string artifact_path;        // the value of -exact_artifact_path
   bool ignores_crashes = false;     // the processes of -fork have that option too
   size_t most_bytes = 0;            // of one input, if the user has said so
   bool has_end = false;             // the search has a limit of runs or of time

@@ -22,6 +22,10 @@ repeats() {
   has_summary "$1"
 }
 
+# The last case waits for this search, whose report takes 30 s to time out.
+WAY=corrupts-heap timeout -s KILL 600 ./target -seed=1 -runs=2000 -artifact_prefix=heap- 2>heap.log &
+corrupting=$!
+
 test_case 'a crash file records what it was found with, and its report has that command'
 mkdir 'some files' corpus merged
 write_plan 'added_keys: [{key: app.level, value: uint32:1}]'
@@ -126,5 +130,10 @@ for objects in joined.o 'triage.o -Wl,--no-as-needed ./libpart.so'; do
   fuzz 2 partial 100
   says 'sees the code of plain code.o, which'
 done
+
+test_case 'a crash inside malloc ends the search, and the input is saved'
+ends 77 wait "$corrupting"
+expect 0 'crash: its report has not ended' cat heap.log
+WAY=aborts ends 77 ./target heap-crash-*
 
 finish
