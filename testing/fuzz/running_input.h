@@ -96,6 +96,10 @@ class RunningInput {
   // No fault is injected while the sum of these changes is above 0.
   void SuspendFaults(int change);
   [[nodiscard]] bool MayInject() const { return suspended_ == 0; }
+  // The leak probe repeats the faults among the cluster actions, as it repeats the steps.
+  [[nodiscard]] bool MayInjectClusterFault() const {
+    return MayInject() || purpose_ == RunPurpose::kLeaks;
+  }
   void NoteInjection();
   // An effect of a step or fault lasts at least until then.
   void ExtendPlan(Nanos until_ns) { last_effect_ns_ = std::max(last_effect_ns_, until_ns); }

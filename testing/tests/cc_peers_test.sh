@@ -51,6 +51,13 @@ WAY=reconnects fuzz 0 target 2000
 test_case 'only votequorum answers while a new ring waits for the quorum device'
 replay 0 has-device '\xe6\x0c\0\0\0'
 
+test_case 'the leak check repeats refusals and shutdown requests'
+replay 0 reconnects '\xe6\x15\0\0\0\xe6\x17\0\0\1'
+replay 77 leaks-when-refused '\xe6\x15\0\0\0'
+says 'unreachable blocks'
+replay 77 leaks-at-shutdown '\xe6\x17\0\0\0'
+says 'unreachable blocks'
+
 # Each event is a step of a real cluster, and an action that comes 10 s after the last one. The
 # program runs on node 1 of the nodes a, b and c.
 declare -A events=(

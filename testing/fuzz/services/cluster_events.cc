@@ -169,7 +169,8 @@ void RefuseNextRequests(const ClusterAction& action) {
 
 void RequestShutdownAsClient(const ClusterAction& action) {
   RunningInput& input = *RunningInput::Current();
-  if (!input.MayInject() || !RequestShutdown(/*is_regardless=*/action.choice % 2 != 0)) return;
+  if (!input.MayInjectClusterFault() || !RequestShutdown(/*is_regardless=*/action.choice % 2 != 0))
+    return;
   input.NoteInjection();
   RecordEvent("another client asked corosync to shut down");
 }

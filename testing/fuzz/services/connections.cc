@@ -63,7 +63,7 @@ bool IsRefused(std::string_view function) {
                                              "corosync_cfg_trackstop",
                                              "corosync_cfg_try_shutdown"};
   RunningInput& input = *RunningInput::Current();
-  if (g_refused_requests == 0 || !input.MayInject() ||
+  if (g_refused_requests == 0 || !input.MayInjectClusterFault() ||
       std::ranges::count(kRefusable, function) == 0)
     return false;
   if (g_passing_requests > 0) {
