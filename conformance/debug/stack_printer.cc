@@ -23,7 +23,7 @@ bool IsOfFuzzerOrSanitizer(const CallFrame& frame) {
          frame.source.ends_with("aflpp_driver.c") ||
          BeginsWithOneOf(frame.function,
                          {"fuzzer::", "LLVMFuzzerRunDriver", "cmapsim_", "__asan", "__ubsan",
-                          "__sanitizer", "__interceptor", "__wrap_main"});
+                          "__sanitizer", "__interceptor", "__wrap_main", "printf_common"});
 }
 
 // Formats the frame as the sanitizers do: "/src/nodes.c:17 in main".

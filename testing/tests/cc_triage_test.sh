@@ -72,6 +72,9 @@ WAY=trusts-corosync fuzz 0 target 1000 old
 test_case 'each kind of report names the code of the user, and ends with its command'
 fuzz 1 program 0 -- overflows
 repeats 'AddressSanitizer: global-buffer-overflow *triage.c:* in copy_name'
+objcopy --strip-debug program without-lines
+fuzz 1 without-lines 0 -- prints-too-much
+has_summary 'AddressSanitizer: stack-buffer-overflow in print_name *'
 while read -r way summary; do
   export WAY=$way
   fuzz 77 target 10 -- -close_fd_mask=3
