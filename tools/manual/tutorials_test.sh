@@ -7,7 +7,7 @@
 #   begin with "(gdb) " are its input. The others are a sample of its output (samples.sh).
 set -uo pipefail
 # shellcheck source=tools/manual/samples.sh
-source "$(dirname "${BASH_SOURCE[0]}")/samples.sh"
+source "$(dirname "$(realpath "${BASH_SOURCE[0]}")")/samples.sh"
 mapfile -t lines < <(sed -n "/^#* ${FIRST_HEADING-}/,\$p" "$1")
 root=$PWD
 unset TEST_UNDECLARED_OUTPUTS_DIR # findings would go there
