@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "conformance/generate/rehearsal.h"
+#include "conformance/targets/interruption.h"
 #include "conformance/targets/target.h"
 
 namespace cmapsim {
@@ -30,7 +31,8 @@ class Rehearsals {
     std::optional<Rehearsal> ran = trace ? ReadRehearsal(*trace) : std::nullopt;
     const std::lock_guard lock(mutex_);
     if (trace) idle_.push_back(std::move(*target));
-    if (!trace && problem_.empty()) problem_ = trace.error();
+    // After an interruption, the failing cases are generated again for the report.
+    if (!trace && trace.error() != kInterrupted && problem_.empty()) problem_ = trace.error();
     return ran;
   }
 

@@ -204,6 +204,7 @@ void CheckFindings::Reproduce(const ShrunkFinding& shrunk) {
     seen = FailsInNewProcess(whole.plan, failing.seen);
     if (seen) shown = std::move(whole);
   }
+  if (!seen && check_.options.interrupted()) return;  // the plan may not have run at all
   // The report shows this plan, so the description must come from a run of it.
   if (seen) failing.seen = *seen;
   CaseFinding small(job.property->name, failing);
