@@ -306,6 +306,30 @@ cases:
       * 1 service.reply.delay nth=1
       = stall
     unknown: cmap_get.returns [fault.in_call] blocked
+  - name: with one task too, that blocks the requests of another connection
+    live: true
+    in_world: true
+    plan: |
+      faults: [{fault: host.send.errno, errno: EINTR, nth: 3}]
+    steps: |
+      {op: initialize}
+      {op: initialize, connection: 1}
+      {op: delete, connection: 1, key: test.a}
+      {op: delete, connection: 1, key: test.a}
+      {op: delete, key: test.a}
+    trace: |
+      > 0 initialize
+      < 0 CS_OK handle=h1
+      > 1 initialize
+      < 1 CS_OK handle=h2
+      > 2 delete
+      * 0 host.send.errno nth=3
+      < 2 CS_ERR_INTERRUPT
+      > 3 delete
+      < 3 CS_ERR_NOT_EXIST
+      > 4 delete
+      = stall
+    unknown: cmap_delete.returns [fault.in_call] blocked
   - name: what another client finds decides too
     plan: INTERRUPTED
     steps: ONE_TASK

@@ -469,18 +469,6 @@ class HistoryJudge {
                 std::string(history_.ending_detail));
   }
 
-  // Over shared memory a byte announces each request. If a fault cut off that byte, libqb's server
-  // waits for it after the next request of this connection. Meanwhile it serves no other
-  // connection, and sends no reply that a fault has delayed.
-  bool MayWaitForBlockedService(const Operation& operation) const {
-    const Plan& plan = *history_.plan;
-    if (!live_ || plan.transport != Transport::kShm) return false;
-    return std::ranges::any_of(history_.operations, [&](const Operation& other) {
-      return other.hits.HasErrno() && SendsRequest(other.step->op) && !other.Ok() &&
-             other.called < operation.called;
-    });
-  }
-
   void OnBlocked(const Operation& operation) {
     const Step& step = *operation.step;
     if (lost_ || step.op == Op::kSleep || step.op == Op::kJoin || step.op == Op::kPoll) return;
@@ -490,8 +478,8 @@ class HistoryJudge {
     }
     if (step.op == Op::kDispatch) return OnBlockedDispatch(operation);
     if (history_.stops) return;
-    if (MayWaitForBlockedService(operation)) {
-      return MarkUnknown(operation, "blocked", "the service may wait for a byte", kInjected);
+    if (live_ && MayWaitForBlockedService(history_, operation)) {
+      return MarkUnknown(operation, "blocked", std::string(kServiceAwaitsByte), kInjected);
     }
     Departs(FunctionClauses(step.op).returns, "blocked", operation, "it never returns");
   }

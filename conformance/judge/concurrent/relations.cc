@@ -275,5 +275,13 @@ bool EndedBySignal(const History& history) {
   return sent && !handled;
 }
 
+bool MayWaitForBlockedService(const History& history, const Operation& call) {
+  if (history.plan->transport != Transport::kShm) return false;
+  return std::ranges::any_of(history.operations, [&call](const Operation& other) {
+    return other.hits.HasErrno() && SendsRequest(other.step->op) && !other.Ok() &&
+           other.called < call.called;
+  });
+}
+
 }  // namespace judge
 }  // namespace cmapsim

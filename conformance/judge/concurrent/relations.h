@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string_view>
 
 #include "conformance/judge/history.h"
 
@@ -51,6 +52,12 @@ void RelateOperations(History& history);
 // Tells whether a signal that the plan sends and does not handle has ended the client, or stopped
 // it for good. That is correct.
 [[nodiscard]] bool EndedBySignal(const History& history);
+
+// Over shared memory a byte announces each request. If a fault cut off that byte, libqb's server
+// waits for it after the next request of this connection. Meanwhile it serves no other connection,
+// and sends no reply that a fault has delayed. Tells whether that may block the call in a live run.
+[[nodiscard]] bool MayWaitForBlockedService(const History& history, const Operation& call);
+inline constexpr std::string_view kServiceAwaitsByte = "the service may wait for a byte";
 
 }  // namespace judge
 }  // namespace cmapsim

@@ -119,6 +119,12 @@ bool JudgeEnding(RunState& state, const History& history, const Operation* last_
     said.LeavesOpen(ClauseOf(*open->step), EndingName(kind), std::string(kRetriesForEver));
     return true;
   }
+  if (waits && state.options.live && state.Running() != nullptr && AsksService(open->step->op) &&
+      !state.service.PerhapsDead(state.service.epoch()) &&
+      MayWaitForBlockedService(history, *open)) {
+    said.LeavesOpen(ClauseOf(*open->step), "blocked", std::string(kServiceAwaitsByte));
+    return true;
+  }
   if (waits) return JudgeBlocked(state);
   return JudgeBreakdown(state, said, *open->step, kind, detail);
 }
