@@ -25,7 +25,8 @@ std::string PackageOf(const std::string& path) {
   // Try the likely packages first: most names begin like those of their files.
   std::string_view file = BaseNameOf(real);
   const std::string_view stem = TakeTo(file, "-_.");
-  std::ranges::partition(lists, [stem](const std::string& list) { return list.starts_with(stem); });
+  std::partition(lists.begin(), lists.end(),
+                 [stem](const std::string& list) { return list.starts_with(stem); });
   // A package's list may name the file without the leading /usr.
   const std::string line = real.substr(real.starts_with("/usr/") ? 4 : 0) + "\n";
   for (const std::string& list : lists) {

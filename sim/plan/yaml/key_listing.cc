@@ -104,7 +104,8 @@ bool IsKeyListing(std::string_view text) {
   const auto begins_plan = [&is_key](const std::string& line) {
     constexpr std::string_view kFormat[] = {"cmapsim", "1"};
     const std::vector<std::string> words = SplitWords(line, " \t\"'{},:");
-    return !is_key(line) && !std::ranges::search(words, kFormat).empty();
+    return !is_key(line) && std::search(words.begin(), words.end(), std::begin(kFormat),
+                                        std::end(kFormat)) != words.end();
   };
   const std::vector<std::string> lines = LinesOfListing(text);
   return std::ranges::any_of(lines, is_key) && std::ranges::none_of(lines, begins_plan);
