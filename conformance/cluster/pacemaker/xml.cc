@@ -29,7 +29,9 @@ int CurrentLine(XML_Parser parser) { return static_cast<int>(XML_GetCurrentLineN
 #pragma GCC diagnostic pop
 
 struct XmlReader {
-  XML_Parser parser;
+  const std::unique_ptr<XML_ParserStruct, decltype(&XML_ParserFree)> owner = {
+      XML_ParserCreate(nullptr), &XML_ParserFree};
+  XML_Parser parser = owner.get();
   std::vector<XmlElement> open = {XmlElement()};
   std::string refusal = {};
   size_t elements = 0;
@@ -59,6 +61,14 @@ void EndElement(void* data, const char* /*name*/) {
 
 void RefuseDoctype(void* data, const char*, const char*, const char*, int) {
   static_cast<XmlReader*>(data)->Refuse("it has a DOCTYPE");
+}
+
+bool ReadElements(std::string_view text, XML_StartElementHandler begin, XML_EndElementHandler end,
+                  XmlReader& reader) {
+  XML_SetUserData(reader.parser, &reader);
+  XML_SetElementHandler(reader.parser, begin, end);
+  XML_SetStartDoctypeDeclHandler(reader.parser, &RefuseDoctype);
+  return XML_Parse(reader.parser, text.data(), static_cast<int>(text.size()), 1) == XML_STATUS_OK;
 }
 
 void AppendElement(const XmlElement& element, int& line, std::string& text) {
@@ -127,31 +137,21 @@ std::vector<const XmlElement*> XmlElement::All(std::string_view wanted, std::str
 }
 
 ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file) {
-  const std::unique_ptr<XML_ParserStruct, decltype(&XML_ParserFree)> parser(
-      XML_ParserCreate(nullptr), &XML_ParserFree);
-  XmlReader reader = {parser.get()};
-  XML_SetUserData(parser.get(), &reader);
-  XML_SetElementHandler(parser.get(), &BeginElement, &EndElement);
-  XML_SetStartDoctypeDeclHandler(parser.get(), &RefuseDoctype);
-  if (XML_Parse(parser.get(), text.data(), static_cast<int>(text.size()), 1) == XML_STATUS_OK) {
+  XmlReader reader;
+  if (ReadElements(text, &BeginElement, &EndElement, reader))
     return std::move(reader.open.front().children.front());
-  }
-  if (reader.refusal.empty()) reader.refusal = XML_ErrorString(XML_GetErrorCode(parser.get()));
-  return Error(fmt::format("{}:{}: is not the XML of a CIB: {}", file, CurrentLine(parser.get()),
+  if (reader.refusal.empty()) reader.refusal = XML_ErrorString(XML_GetErrorCode(reader.parser));
+  return Error(fmt::format("{}:{}: is not the XML of a CIB: {}", file, CurrentLine(reader.parser),
                            reader.refusal));
 }
 
 std::optional<XmlElement> ParseXmlRoot(std::string_view text) {
-  const std::unique_ptr<XML_ParserStruct, decltype(&XML_ParserFree)> parser(
-      XML_ParserCreate(nullptr), &XML_ParserFree);
-  XmlReader reader = {parser.get()};
-  XML_SetUserData(parser.get(), &reader);
-  XML_SetStartElementHandler(parser.get(), [](void* data, const char* name, const char** pairs) {
-    BeginElement(data, name, pairs);
+  const auto begin_and_stop = [](void* data, const char* name, const char** attributes) {
+    BeginElement(data, name, attributes);
     XML_StopParser(static_cast<XmlReader*>(data)->parser, XML_FALSE);
-  });
-  XML_SetStartDoctypeDeclHandler(parser.get(), &RefuseDoctype);
-  XML_Parse(parser.get(), text.data(), static_cast<int>(text.size()), 1);
+  };
+  XmlReader reader;
+  ReadElements(text, begin_and_stop, nullptr, reader);
   if (reader.elements == 0) return std::nullopt;
   return std::move(reader.open.back());
 }
