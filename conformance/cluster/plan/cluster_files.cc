@@ -338,19 +338,26 @@ ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind ki
   return TextOfBytes(ReadBytesOfKind(path, kind), path);
 }
 
-std::vector<std::string> NotesOnEncoding(const std::string& name, std::string_view bytes) {
+bool NeedsConversion(std::string_view bytes) {
   // corosync removes a CR from the end of each line, even if the last one has no LF.
   if (bytes.ends_with('\r')) bytes.remove_suffix(1);
   const ErrorOr<std::string> text = DecodeText(bytes);
-  if (text && *text == bytes) return {};
-  return {name +
-          ": corosync itself would refuse or misread this file as it is saved, so cmapsim uses a "
-          "converted copy; save it as UTF-8 without a byte order mark, and end its lines with LF"};
+  return !text || *text != bytes;
 }
 
-std::vector<std::string> NotesOnEncodingAt(const std::string& path) {
+std::string NoteOnConversion(const std::string& name) {
+  return name +
+         ": corosync itself would refuse or misread this file as it is saved, so cmapsim uses a "
+         "converted copy; save it as UTF-8 without a byte order mark, and end its lines with LF";
+}
+
+ErrorOr<std::string> ReadConfigurationWithNotes(const std::string& path,
+                                                std::vector<std::string>& notes) {
   constexpr ClusterFileKind kKind = ClusterFileKind::kConfiguration;
-  return NotesOnEncoding(NameOfClusterFile(path, kKind), ReadBytesOfKind(path, kKind).value_or(""));
+  const ErrorOr<std::string> bytes = ReadBytesOfKind(path, kKind);
+  if (bytes && NeedsConversion(*bytes))
+    AddIfNew(NoteOnConversion(NameOfClusterFile(path, kKind)), notes);
+  return TextOfBytes(bytes, path);
 }
 
 std::string NameOfClusterFile(const std::string& path, ClusterFileKind kind) {

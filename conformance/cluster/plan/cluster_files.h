@@ -42,11 +42,12 @@ using ClusterFiles = std::map<ClusterFileKind, ClusterFile>;
 [[nodiscard]] ErrorOr<std::string> ReadSettingsFile(const std::string& path);
 // Reads the file of this kind, from a plain or a packed path.
 [[nodiscard]] ErrorOr<std::string> ReadClusterFile(const std::string& path, ClusterFileKind kind);
-// Returns a note if a corosync.conf with these bytes is valid only after DecodeText, or none.
-[[nodiscard]] std::vector<std::string> NotesOnEncoding(const std::string& name,
-                                                       std::string_view bytes);
-// The same for the corosync.conf of a plain or a packed path.
-[[nodiscard]] std::vector<std::string> NotesOnEncodingAt(const std::string& path);
+// Whether a corosync.conf with these bytes is valid only after DecodeText, and the note about that.
+[[nodiscard]] bool NeedsConversion(std::string_view bytes);
+[[nodiscard]] std::string NoteOnConversion(const std::string& name);
+// Reads a corosync.conf like ReadClusterFile, and adds that note if it applies.
+[[nodiscard]] ErrorOr<std::string> ReadConfigurationWithNotes(const std::string& path,
+                                                              std::vector<std::string>& notes);
 // Names the file of this kind, for a message with a line number: "report.tar:alpha/cib.xml".
 [[nodiscard]] std::string NameOfClusterFile(const std::string& path, ClusterFileKind kind);
 

@@ -74,7 +74,9 @@ TEST(ClusterFiles, AreFoundInUtf16) {
 
 TEST(ClusterFiles, GetANoteIfCorosyncCannotReadTheirEncoding) {
   const auto notes = [](const std::string& bytes) {
-    return NotesOnEncodingAt(ReportWith({{"corosync.conf", bytes}})).size();
+    std::vector<std::string> added;
+    EXPECT_TRUE(ReadConfigurationWithNotes(ReportWith({{"corosync.conf", bytes}}), added));
+    return added.size();
   };
   for (const std::string bytes : {"totem {\n}\n", "totem {\r\n}\r\n", "totem {\r\n}\r"})
     EXPECT_EQ(notes(bytes), 0U) << bytes;

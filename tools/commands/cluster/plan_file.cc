@@ -165,8 +165,9 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   PlanSource source;
   if (lacks_plan) text = PlanForFiles(paths, source);
   if (!text) return Error(text.error());
-  const auto names_in = [](const std::string& configuration) {
-    return ReadClusterFile(configuration, ClusterFileKind::kConfiguration)
+  std::vector<std::string> notes_on_file;
+  const auto names_in = [&notes_on_file](const std::string& configuration) {
+    return ReadConfigurationWithNotes(configuration, notes_on_file)
         .and_then([&](const std::string& all) {
           return ConfigurationFile::Check(all)
               .map([&] { return NamesInNodelist(AsCorosync3(all).value_or(all)); })
@@ -187,8 +188,7 @@ ErrorOr<ClusterPlanFile> ReadClusterPlan(std::vector<std::string> paths,
   if (!plan) return Error(plan.error());
   auto notes = CheckPacemaker(*plan);
   if (!notes) return Error(notes.error());
-  for (const auto& more :
-       {source.notes, NotesOnEncodingAt(plan->configuration), NotesOnMembers(*plan, source)})
+  for (const auto& more : {source.notes, notes_on_file, NotesOnMembers(*plan, source)})
     notes->insert(notes->begin(), more.begin(), more.end());
   if (source.assumes_msgwait) notes->push_back(NoteOnMsgwait(*plan, lacks_plan));
   return ClusterPlanFile{*plan, source, lacks_plan, std::move(*notes)};

@@ -38,10 +38,13 @@ ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options
   const auto text = bytes.and_then(&DecodeText);
   if (!text) return Error(option + text.error());
   if (auto valid = ConfigurationFile::Check(*text); !valid) return Error(option + valid.error());
-  const auto notes = NotesOnEncoding("--config=" + options.configuration, *bytes);
-  for (const std::string& note : notes) std::fprintf(stderr, "cmapsim: note: %s\n", note.c_str());
+  const bool is_converted = NeedsConversion(*bytes);
+  if (is_converted) {
+    std::fprintf(stderr, "cmapsim: note: %s\n",
+                 NoteOnConversion("--config=" + options.configuration).c_str());
+  }
   std::fprintf(stderr, "cmapsim: %s%s, but log, state and watchdog are the world's\n",
-               option.c_str(), notes.empty() ? "as it is" : "as converted");
+               option.c_str(), is_converted ? "as converted" : "as it is");
   auto setup = SetUpCorosync(*build, *text);
   if (!setup || setup->nodes.size() <= kMostNodes) return setup;
   return Error(option + "has " + std::to_string(setup->nodes.size()) + " nodes; expected at most " +
