@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "conformance/report/record/known_departures.h"
-#include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause.h"
 #include "sim/core/lists.h"
 
@@ -103,8 +102,7 @@ std::vector<std::string> ListKnownDepartures(const std::vector<ResultFile>& file
     for (const RecordedTarget& target : file.targets) reports.push_back(&target);
   }
   const std::vector<KnownDeparture> departures = KnownDeparturesOf(reports);
-  const bool blocks = std::ranges::any_of(
-      reports, [](const TargetReport* one) { return BlocksAfterReadyPoll(one->situations); });
+  const bool blocks = AnyBlocksAfterReadyPoll(reports);
   if (departures.empty() && !blocks) return {};
   std::vector<std::string> lines = {DescribeHarm(departures) + ".", ""};
   if (blocks) lines.insert(lines.end(), {EscapeMarkdown(std::string(kNoteOnBlockingDispatch)), ""});

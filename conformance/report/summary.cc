@@ -11,7 +11,6 @@
 #include "conformance/report/record/known_departures.h"
 #include "conformance/report/terminal/paths.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"
@@ -169,10 +168,14 @@ class Summary {
     }
   }
 
+  [[nodiscard]] std::vector<const TargetReport*> PointersToReports() const {
+    std::vector<const TargetReport*> pointers;
+    for (const TargetReport& report : reports_) pointers.push_back(&report);
+    return pointers;
+  }
+
   void WriteKnownDepartures() {
-    std::vector<const TargetReport*> reports;
-    for (const TargetReport& report : reports_) reports.push_back(&report);
-    const std::vector<KnownDeparture> departures = KnownDeparturesOf(reports);
+    const std::vector<KnownDeparture> departures = KnownDeparturesOf(PointersToReports());
     if (departures.empty()) return;
     out_ += "\n" + DescribeHarm(departures) + "; `cmapsim explain CLAUSE` describes them.\n";
     std::map<Harm, std::vector<std::string>> harmful;
@@ -204,11 +207,8 @@ class Summary {
   }
 
   void WriteFixedDepartures() {
-    for (const TargetReport& report : reports_) {
-      if (!BlocksAfterReadyPoll(report.situations)) continue;
+    if (AnyBlocksAfterReadyPoll(PointersToReports()))
       out_ += fmt::format("{}\n", kNoteOnBlockingDispatch);
-      break;
-    }
     std::vector<std::string> mended;
     for (const TargetReport& report : reports_) {
       for (const SituationSummary& met : report.situations) {

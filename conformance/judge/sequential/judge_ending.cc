@@ -120,8 +120,7 @@ bool JudgeEnding(RunState& state, const History& history, const Operation* last_
     return true;
   }
   if (waits && state.options.live && state.Running() != nullptr && AsksService(open->step->op) &&
-      !state.service.PerhapsDead(state.service.epoch()) &&
-      MayWaitForBlockedService(history, *open)) {
+      !state.service.PerhapsDead() && MayWaitForBlockedService(history, *open)) {
     said.LeavesOpen(ClauseOf(*open->step), "blocked", std::string(kServiceAwaitsByte));
     return true;
   }

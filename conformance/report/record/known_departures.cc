@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/spec/situations.h"
@@ -79,6 +80,11 @@ std::vector<KnownDeparture> KnownDeparturesOf(std::span<const TargetReport* cons
     return std::tuple(one.harm, one.is_derived, one.patches.empty());
   });
   return departures;
+}
+
+bool AnyBlocksAfterReadyPoll(std::span<const TargetReport* const> reports) {
+  return std::ranges::any_of(
+      reports, [](const TargetReport* one) { return BlocksAfterReadyPoll(one->situations); });
 }
 
 std::string DescribeHarm(std::span<const KnownDeparture> departures) {

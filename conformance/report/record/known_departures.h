@@ -41,6 +41,8 @@ struct KnownDeparture {
 // Returns one for each clause with that verdict in any report, the most harmful first.
 [[nodiscard]] std::vector<KnownDeparture> KnownDeparturesOf(
     std::span<const TargetReport* const> reports);
+// Whether kNoteOnBlockingDispatch applies to any of the reports.
+[[nodiscard]] bool AnyBlocksAfterReadyPoll(std::span<const TargetReport* const> reports);
 
 // "65 clauses have known departures: 3 with a crash, 2 with a hang, 1 with a lost event". A
 // clause can count for several of them.

@@ -9,7 +9,6 @@
 
 #include "conformance/report/record/check_fields.h"
 #include "conformance/report/record/known_departures.h"
-#include "conformance/search/tally/situations_met.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/situations.h"
 #include "sim/core/match/glob.h"
@@ -117,10 +116,8 @@ class Data {
                       {"reason", ShortenDetail(one.reason)},
                       {"patches", one.patches}});
     }
-    const bool blocks = std::ranges::any_of(
-        reports, [](const TargetReport* one) { return BlocksAfterReadyPoll(one->situations); });
     return {{"harm", DescribeHarm(departures)},
-            {"note", blocks ? kNoteOnBlockingDispatch : ""},
+            {"note", AnyBlocksAfterReadyPoll(reports) ? kNoteOnBlockingDispatch : ""},
             {"patches", DescribePatches(departures)},
             {"list", std::move(list)}};
   }
