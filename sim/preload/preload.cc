@@ -1,7 +1,5 @@
 // The library that a world preloads into its programs. It wraps main: from there on their calls are
 // counted (world_program.h). Calls that their libraries made while they were loaded were not.
-#include <string_view>
-
 #include "sim/injection/c_library.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/call_stack.h"
@@ -42,8 +40,5 @@ extern "C" int __libc_start_main(int (*main)(int, char**, char**), int argc, cha
 
 // testing/client.c calls this, and released test programs rely on its name.
 extern "C" void cmapsim_end_world_for_tests() {
-  auto& reason = cmapsim::TheEnd().reason;
-  std::string_view(CMAPSIM_TESTS_IN_WORLD).copy(reason.data(), reason.size() - 1);
-  // This request ends the world at once, and a reason takes the place of its usual ending.
-  cmapsim::CallKernel(cmapsim::kTraceIsFull);
+  cmapsim::EndWorldWithError(CMAPSIM_TESTS_IN_WORLD);
 }

@@ -34,14 +34,8 @@ namespace {
 
 using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the writing one
 
-// Ends the world at once, so that the program is not judged for what it does without a service.
-void EndWorldWithError(const char* message) {
-  auto& reason = TheEnd().reason;
-  reason[std::string_view(message).copy(reason.data(), reason.size() - 1)] = '\0';
-  CallKernel(kTraceIsFull);  // the reason replaces this request's usual ending
-}
-
 [[noreturn]] void ServeSimulated(int ready, int input) {
+  // The program must not be judged for what it does without a service.
   g_on_internal_error = &EndWorldWithError;
   prctl(PR_SET_NAME, "cmapsim-leader");
   setsid();

@@ -238,6 +238,7 @@ long OwnCall(Call& call) {
     NotifyAdoptedOfEnd();
     EndWorld(WorldEnd::kTrace, Own().index);
   }
+  if (request == kGiveUp) GiveUp(call.Pointer<const char>(1));
   if (request == kLoseUnsynced) {
     LoseUnsynced();
     return 0;

@@ -57,11 +57,16 @@ enum OwnRequest : uint64_t {
   kStopClosedWatchdog,  // of the calling thread's node (devices/watchdog.h)
   kOfferStop,           // the StopReason in the second argument (stops.h)
   kDeferGate,           // snapshot/gate.h
+  kGiveUp,              // see EndWorldWithError; does not return
 };
 // Sends a request to the kernel, by the system call kOwnCall.
 inline void CallKernel(OwnRequest request, long argument = 0) {
   long result = kOwnCall;
   asm volatile("syscall" : "+a"(result) : "D"(request), "S"(argument) : "rcx", "r11", "memory");
+}
+// Ends the world at once. The run is not judged, and the command fails with this message.
+inline void EndWorldWithError(const char* message) {
+  CallKernel(kGiveUp, reinterpret_cast<long>(message));
 }
 
 using CallCounts = std::array<int64_t, kLibcCallCount>;
