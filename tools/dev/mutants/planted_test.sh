@@ -3,7 +3,7 @@
 set -uo pipefail
 
 now=$(tools/dev/matrix --planted) || exit 1
-[[ $now == *' clauses have at least one of '* ]] || {
+[[ $now == *' deliberately faulty libraries violate '* ]] || {
   echo "FAILED tools/dev/matrix --planted counts nothing: $now" >&2
   exit 1
 }

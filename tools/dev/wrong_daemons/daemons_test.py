@@ -100,9 +100,9 @@ class SampleTest(unittest.TestCase):
         target = {'ids': [], 'cases': 1, 'trouble': None}
         line = results.sample_line(mutants, {one.name: results.result_of(one, None, status, target)
                                              for one, status in zip(mutants, statuses)})
-        self.assertIn('Of 5 mutants, 1 are harmless by their code, and 1 form no cluster', line)
-        self.assertIn('detects 1 of the 2 others', line)
-        self.assertIn('1 are harmless by their code', results.sample_line(mutants, {}))
+        self.assertIn('Of 5 mutants, 1 are model-labelled as harmless, and 1 cannot form', line)
+        self.assertIn('detects 1 of the other 2', line)
+        self.assertIn('1 are model-labelled as harmless', results.sample_line(mutants, {}))
 
 
 class ResultsTest(unittest.TestCase):
@@ -135,7 +135,7 @@ class ResultsTest(unittest.TestCase):
                                 'too small: no memory; the limit is 1: raise it', '0123abcd')
         page = '\n'.join(results.section([WRONG], {WRONG.name: result}))
         self.assertNotIn(WRONG.name, page)
-        self.assertIn('recorded in commit 0123abcd.', page)
+        self.assertIn('measured at commit 0123abcd.', page)
 
     def test_the_result_of_another_change_does_not_count(self) -> None:
         self.assertIn('detects 0 of 1', self.page((dataclasses.replace(WRONG, replace=';'), 1)))

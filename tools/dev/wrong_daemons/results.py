@@ -12,8 +12,8 @@ MISSED, DETECTED, NOT_JUDGED = 0, 1, 125
 # No status of a check: the daemon forms no cluster, so any test would detect it.
 NO_CLUSTER = -1
 ON_UNKNOWN_DEFECTS = [
-    'The check was improved with these daemons in hand, so that is not its rate for a new defect.',
-    '`check --cluster` is for regressions of membership and messaging, and a pass is no proof.',
+    'The check was developed with these daemons, so its detection rate for new defects is lower.',
+    '`check --cluster` finds regressions in membership and messaging, but a pass is not a proof.',
 ]
 
 
@@ -70,7 +70,7 @@ def latest(path: pathlib.Path, daemons: Sequence[Daemon | Mutant]) -> dict[str, 
 
 def recorded(daemons: Sequence[Daemon | Mutant], results: dict[str, Result]) -> str:
     commits = sorted({results[one.name].commit for one in daemons if one.name in results})
-    return (f'These figures were recorded in {"the commits" if len(commits) > 1 else "commit"} '
+    return (f'These figures were measured at {"commits" if len(commits) > 1 else "commit"} '
             f'{", ".join(commits)}.')
 
 
@@ -82,7 +82,7 @@ def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
     wrong = [daemon for daemon in daemons if not daemon.harmless]
     real = [daemon for daemon in wrong if daemon.commit]
     harmless = [daemon for daemon in daemons if daemon.harmless]
-    return ['## Wrong daemons', '',
+    return ['## Faulty daemons', '',
             f'`cmapsim check --cluster` detects {right(wrong)} of {len(wrong)} daemons with one '
             f'defect each ({100 * right(wrong) / len(wrong):.1f} %).',
             f'Of the {len(real)} that revert a fix of corosync, it detects '
@@ -100,10 +100,9 @@ def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
     unjudged = sum(results[one.name].status == NOT_JUDGED for one in wrong)
     harmless = len(forming) - len(wrong) + sum(one.harmless and one.name not in results
                                                for one in mutants)
-    return (f'Of {len(mutants)} mutants, {harmless} are harmless by their code, and '
-            f'{len(checked) - len(forming)} form no cluster. `cmapsim check --cluster` detects '
-            f'{detected} of the {len(wrong)} others that were checked, and stops {unjudged} more '
-            'with status 2.')
+    return (f'Of {len(mutants)} mutants, {harmless} are model-labelled as harmless, and '
+            f'{len(checked) - len(forming)} cannot form a cluster. `cmapsim check --cluster` detects '
+            f'{detected} of the other {len(wrong)}, and exits with status 2 for {unjudged} more.')
 
 
 def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[str]:
