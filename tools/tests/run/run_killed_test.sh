@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Tests that a signal to `cmapsim run` also ends the program and all processes that it has started,
-# with and without namespaces.
+# with and without namespaces, and that a signal which kills its service is reported.
 set -uo pipefail
 
 # shellcheck source=tools/tests/run_testing.sh
@@ -83,5 +83,27 @@ for name in ("SIGTERM", "SIGHUP", "SIGUSR1", "SIGALRM") * 5:
         sys.exit(name + " leaves " + str(os.listdir("/dev/shm")))'
 ends 0 unshare --map-root-user --mount sh -c 'mount -t tmpfs tmpfs /dev/shm && exec "$@"' sh \
   python3 -c "$early" "$cmapsim"
+
+test_case 'a crash of the simulated service is an internal error, and the program is not judged'
+mkfifo "$work/input"
+# shellcheck disable=SC2317 # called by its name
+crash_service() {
+  local family run_pid service
+  # The service receives the signal when it next runs, which the request causes.
+  "$cmapsim" run -- sh -c 'echo started; read -r _; corosync-cmapctl; sleep 1; echo continued' \
+    <"$work/input" &
+  run_pid=$! family=$!
+  exec 3>"$work/input"
+  until grep -q started "$work/out" || [[ ! -d /proc/$run_pid ]]; do sleep 0.01; done
+  until service=$(pgrep -x -P "$family" cmapsim-cmap); do
+    family=$(pgrep -d, -P "$family") || break
+  done
+  kill -ABRT "$service"
+  exec 3>&-
+  wait "$run_pid"
+}
+ends 2 crash_service
+says 'internal error'
+prints_just started
 
 finish
