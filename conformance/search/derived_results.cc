@@ -38,8 +38,8 @@ std::optional<Result> WorstResultOfBaseClauses(const Clause& clause, const ByCla
   if (gravest == nullptr) return {};
   derived.judged_as = gravest->clause;
   const bool plain = gravest->detail.empty() || derived.verdict == Verdict::kPass;
-  derived.detail = "as " + (plain ? Few(clause.judged_as, kBasesNamed)
-                                  : gravest->clause + ": " + gravest->detail);
+  derived.detail = "as for " + (plain ? Few(clause.judged_as, kBasesNamed)
+                                      : gravest->clause + ": " + gravest->detail);
   derived.situation = plain ? kUsualSituation : gravest->situation;
   derived.plan = gravest->plan;
   derived.parts.clear();
@@ -58,7 +58,7 @@ std::optional<Result> ResultOfCalls(const Clause& clause, const ByClause& known)
                 .verdict = Verdict::kPass,
                 .compatible = Verdict::kPass,
                 .cases = cases,
-                .detail = "the library has " + clause.offered + ", and a case called it"};
+                .detail = "the library defines " + clause.offered + ", and a case called it"};
 }
 
 std::optional<Result> DerivedResult(const Clause& clause, const ByClause& known) {
@@ -67,9 +67,11 @@ std::optional<Result> DerivedResult(const Clause& clause, const ByClause& known)
 }
 
 std::string WhyNotDerived(const Clause& clause) {
-  if (!clause.judged_as.empty()) return "no case judged a clause that it is judged as";
+  if (!clause.judged_as.empty())
+    return "no case tested the clauses from which this verdict is derived";
   if (!clause.offered.empty()) return "no case called " + clause.offered;
-  return clause.not_judged.empty() ? "no property of this version exercises it" : clause.not_judged;
+  return clause.not_judged.empty() ? "no property in this version of cmapsim tests it"
+                                   : clause.not_judged;
 }
 
 // Returns the detail for a clause whose function the library lacks. Empty: it has the function.

@@ -53,7 +53,7 @@ TEST_F(DerivedResults, AreTheWorstOfTheirBases) {
   EXPECT_EQ(derived.compatible, kPass);  // a base clause that decides nothing is ignored
   EXPECT_EQ(derived.cases, 30);
   EXPECT_EQ(derived.judged_as, "cmap_get.value");
-  EXPECT_EQ(derived.detail, "as cmap_get.value: another value");
+  EXPECT_EQ(derived.detail, "as for cmap_get.value: another value");
   EXPECT_EQ(derived.situation, "buffer.empty");
   EXPECT_EQ(derived.reason, "it is so");
   EXPECT_EQ(derived.plan, "evidence.yaml");
@@ -63,7 +63,7 @@ TEST_F(DerivedResults, ThatPassNameTheirBases) {
   results_ = {Of("cmap_get.value", "p/a", kPass, kPass),
               Of("cmap_get.no_value", "p/a", kPass, kPass)};
   EXPECT_EQ(Derive("cmap.h.cmap_get.value").verdict, kPass);
-  EXPECT_EQ(Derive("cmap.h.cmap_get.value").detail, "as cmap_get.value, cmap_get.no_value");
+  EXPECT_EQ(Derive("cmap.h.cmap_get.value").detail, "as for cmap_get.value, cmap_get.no_value");
   EXPECT_EQ(Derive("cmap_dispatch.values").verdict, kNotReached);
 }
 
@@ -71,7 +71,7 @@ TEST_F(DerivedResults, AreNotReachedIfTheirBasesAreNot) {
   results_ = {Of("cmap_get.value", "p/a", kNotReached, kNotReached)};
   results_[0].detail = "it did not arise";
   EXPECT_EQ(Derive("cmap.h.cmap_get.value").verdict, kNotReached);
-  EXPECT_EQ(Derive("cmap.h.cmap_get.value").detail, "as cmap_get.value: it did not arise");
+  EXPECT_EQ(Derive("cmap.h.cmap_get.value").detail, "as for cmap_get.value: it did not arise");
 }
 
 TEST_F(DerivedResults, OfAnOfferedFunctionPassOnceACaseCalledIt) {

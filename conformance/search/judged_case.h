@@ -37,8 +37,9 @@ void AddLostService(const Plan& plan, const LostDaemons& lost, bool in_world,
 
 // Why a failure proves nothing if TargetInfo::starts_threads holds.
 inline constexpr char kCannotJudgeThreads[] =
-    "cmapsim cannot judge a failure of this library, which starts a thread while it is loaded: no "
-    "case can run that thread; start it in cmap_initialize, or check the library through --driver";
+    "a case failed, but the result is unreliable: the library starts a thread at load time, and "
+    "cmapsim cannot run that thread; start the thread in cmap_initialize, or check the library "
+    "with --driver";
 
 // Runs the plan and judges its trace. An error means that the target cannot run cases any more.
 [[nodiscard]] ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,

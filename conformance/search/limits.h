@@ -53,7 +53,7 @@ struct SearchLimits {
   // Returns the message for a search that has ended because Stops() held.
   [[nodiscard]] static std::string WhyStopped() {
     if (WasInterrupted()) return std::string(kInterrupted);
-    return "the time was over; give it more with --for, or split it with --shard";
+    return "the time limit expired; increase --for, or split the work with --shard";
   }
 };
 

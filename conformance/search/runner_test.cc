@@ -323,7 +323,7 @@ TEST_F(Runs, JudgeARequestedClauseByTheOnesItIsJudgedAs) {
   const std::vector<Property> properties = {{"p", {"cmap_get.value"}, "", true, &GenSleeps}};
   const auto report = CheckTarget(properties, options_);
   ASSERT_TRUE(report.has_value() && report->results.size() == 1) << "of what is asked for alone";
-  EXPECT_EQ(report->results[0].detail, "as cmap_get.value: a value");
+  EXPECT_EQ(report->results[0].detail, "as for cmap_get.value: a value");
   EXPECT_TRUE(fs::exists(report->results[0].plan)) << "which is a finding";
 }
 
@@ -386,8 +386,9 @@ TEST_F(Runs, SayIfAFindingNeedsEarlierCases) {
   const TargetReport report = Check();
   const Result& result = Shown(report);
   EXPECT_EQ(result.verdict, Verdict::kFail);
-  EXPECT_NE(result.detail.find("it needs earlier cases"), std::string::npos) << result.detail;
-  EXPECT_NE(Read(result.plan).find("# note: it needs earlier cases"), std::string::npos);
+  EXPECT_NE(result.detail.find("the failure needs earlier cases"), std::string::npos)
+      << result.detail;
+  EXPECT_NE(Read(result.plan).find("# note: the failure needs earlier cases"), std::string::npos);
 }
 
 TEST_F(Runs, ShowTheGeneratedPlanIfOnlyThatFailsAlone) {
@@ -433,7 +434,7 @@ TEST_F(Runs, BlameNoLibraryWhoseOwnThreadsCannotRun) {
   behaviour_->starts_threads = true;
   const TargetReport report = Check();
   EXPECT_FALSE(IsBad(report));
-  EXPECT_NE(report.problem.find("starts a thread while it is loaded"), std::string::npos);
+  EXPECT_NE(report.problem.find("starts a thread at load time"), std::string::npos);
   options_.judge = &JudgeLeniently;
   EXPECT_EQ(Check().problem, "");
 }
@@ -665,7 +666,8 @@ TEST_F(Runs, ShrinkNoLongerThanToTheDeadline) {
   options_.shrink_deadline = std::chrono::steady_clock::now();
   const TargetReport report = Check();
   const std::string text = Read(Shown(report).plan);
-  EXPECT_NE(text.find("by trying 0 plans, then the time was up"), std::string::npos) << text;
+  EXPECT_NE(text.find("after trying 0 plans; stopped at the time limit"), std::string::npos)
+      << text;
 }
 
 WrittenCase Written(std::string property, Conformity conformity) {
@@ -736,7 +738,7 @@ TEST_F(Runs, CallAWrittenCaseThatStallsOnceFlakyOnlyInRealTime) {
   runs = 0;
   const Result once = Find(Check(), "test.written", "once");
   EXPECT_EQ(once.verdict, Verdict::kFail);
-  EXPECT_NE(once.detail.find("it needs earlier cases"), std::string::npos) << once.detail;
+  EXPECT_NE(once.detail.find("the failure needs earlier cases"), std::string::npos) << once.detail;
 }
 
 TEST_F(Runs, ReportWrittenCasesThatCannotRun) {

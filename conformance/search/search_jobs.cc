@@ -15,12 +15,13 @@ namespace cmapsim {
 inline namespace search {
 namespace {
 
-// Why a property is skipped.
-constexpr char kOnlySimulated[] =
-    "need what a real daemon does not show or survive: only simulated";
-constexpr char kOnlyVirtual[] = "need a schedule of tasks: not in real time";
-constexpr char kOneThread[] = "need several threads: a driver has only one";
-constexpr char kOnlyCorosync[] = "need the real corosync in a world";
+// Why a property is skipped. A case needs the simulated service if it observes something that a
+// real daemon does not expose, or does something that a real daemon does not survive.
+constexpr char kOnlySimulated[] = "these cases need the simulated service";
+constexpr char kOnlyVirtual[] =
+    "these cases need thread scheduling, which is not possible in real time";
+constexpr char kOneThread[] = "these cases need several threads, but a driver has only one";
+constexpr char kOnlyCorosync[] = "these cases need the real corosync on the virtual clock";
 
 class JobChooser {
  public:

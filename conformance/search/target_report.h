@@ -221,7 +221,7 @@ struct ClauseResults {
 
 // The cause of a flaky finding, for messages.
 inline constexpr std::string_view kNotTheTargets =
-    "a defect of cmapsim or of this machine's load, not of the target";
+    "the likely cause is machine load or a bug in cmapsim, not the target";
 
 }  // namespace search
 }  // namespace cmapsim

@@ -30,7 +30,7 @@ ErrorOr<RunRecord> PlanBaseline::RunWith(std::span<const Fault> faults, Target& 
   if (!with) return Error(with.error());
   last_trace = *with;
   auto read = ReadRun(*with);
-  if (!read) return Error("the trace cannot be read with " + FaultsText(faults));
+  if (!read) return Error("cannot parse the trace of the run with " + FaultsText(faults));
   return std::move(*read);
 }
 
@@ -65,7 +65,7 @@ std::string PlanBaseline::SignatureOf(const RunFinding& finding, const std::stri
 ErrorOr<std::vector<std::string>> SignaturesOf(const Plan& plan, Target& target) {
   PlanBaseline baseline;
   if (auto taken = baseline.RunWithoutFaults(plan, target); !taken) return Error(taken.error());
-  if (!baseline.judge) return Error("without its faults the plan does not come to an end");
+  if (!baseline.judge) return Error("the plan does not finish even without its faults");
   const auto run = baseline.RunWith(plan.faults, target);
   if (!run) return Error(run.error());
   std::vector<std::string> signatures;

@@ -33,7 +33,8 @@ std::string FormatGroup(const std::string& name, const std::vector<const SweptFi
   if (errors.size() > group.size()) text += "  with" + errors + "\n";
   text += "  " + first.scenario + ": " + first.detail + "\n";
   if (first.path.empty())
-    return text + "  its plan, which could not be written:\n" + FormatGeneratedPlan(first.plan);
+    return text + "  the plan could not be saved, so it is shown here:\n" +
+           FormatGeneratedPlan(first.plan);
   return text + "  " + first.path + "\n  debug: " + first.debug + "\n";
 }
 
@@ -59,18 +60,20 @@ const KnownFinding* FindKnown(const std::string& signature, const SweptFinding& 
 
 std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts, bool is_sample) {
   std::string text =
-      fmt::format("{}: {}, {} of them taken; {}, {}, {} with all faults injected", what,
-                  Count(counts.points, "point"), counts.points_taken, Count(counts.faults, "fault"),
-                  Count(counts.runs, "run"), counts.taken);
-  if (counts.left_out > 0) text += fmt::format("; {} left out because of hangs", counts.left_out);
+      fmt::format("{}: {}, {} of them hit; {}, {}, {} with all faults injected", what,
+                  Count(counts.points, "fault point"), counts.points_taken,
+                  Count(counts.faults, "fault"), Count(counts.runs, "run"), counts.taken);
+  if (counts.left_out > 0)
+    text += "; " + Count(counts.left_out, "fault") + " skipped because of hangs";
   if (counts.repeated > 0)
-    text += "; " + Count(counts.repeated, "repeated point") + " left out (--every-point)";
+    text += "; " + Count(counts.repeated, "repeated point") + " skipped (see --every-point)";
   if (counts.ended_early > 0) {
     text += "; no second fault was tried after " + Count(counts.ended_early, "first fault") +
             ", because the run did not finish";
   }
-  if (counts.of_one > 0) text += "; one fault alone causes " + Count(counts.of_one, "finding");
-  if (counts.not_judged > 0) text += fmt::format("; {} not judged", counts.not_judged);
+  if (counts.of_one > 0)
+    text += "; " + Count(counts.of_one, "finding") + " needed only one of the two faults";
+  if (counts.not_judged > 0) text += "; " + Count(counts.not_judged, "run") + " not judged";
   if (!counts.Complete() || counts.not_judged > 0) return text + ": NOT COMPLETE\n";
   return text + (is_sample ? ": a sample\n" : ": complete\n");
 }
@@ -137,7 +140,7 @@ std::string FormatSweep(const LibrarySweepReport& report) {
   if (report.pairs.faults > 0) text += FormatSweepCounts("two at a time", report.pairs);
   SweepCounts all = report.singles;
   all.Add(report.pairs);
-  for (const std::string& one : all.not_taken) text += "not taken: " + one + "\n";
+  for (const std::string& one : all.not_taken) text += "not injected: " + one + "\n";
   for (const auto& [entry, runs] : known) {
     text += "known: " + entry + " (" + Count(runs, "time") + ")\n";
   }

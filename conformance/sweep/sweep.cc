@@ -79,7 +79,7 @@ class PlanSubject : public SweepSubject {
     const std::vector<Fault> faults =
         handler_ == Handler::kNone ? FaultsAfter({}, counts, choice) : SignalsOf(counts, choice);
     if (faults.empty() && handler_ == Handler::kNone) {
-      report_.problem = "the plan makes no call that can fail: there is nothing to sweep";
+      report_.problem = "the plan makes no call that can fail, so there is nothing to sweep";
       return;
     }
     std::map<std::string, std::vector<Fault>> classes;
@@ -159,16 +159,16 @@ class PlanSubject : public SweepSubject {
  private:
   ErrorOr<void> RunBaseline() {
     if (!scenario_.plan.faults.empty()) {
-      return Error("the plan has faults of its own: a sweep takes one without");
+      return Error("cannot sweep a plan that already has faults; remove them");
     }
     if (auto taken = baseline_.RunWithoutFaults(WithHandler(scenario_.plan, handler_), target_);
         !taken) {
       return taken;
     }
-    if (!baseline_.run) return Error("the trace cannot be read");
+    if (!baseline_.run) return Error("cannot parse the trace");
     if (!baseline_.judge) {
-      return Error("without any fault the run ends as " +
-                   std::string(EndingName(baseline_.run->ending)) + ": there is nothing to sweep");
+      return Error("the run ends with " + std::string(EndingName(baseline_.run->ending)) +
+                   " even without faults, so there is nothing to sweep");
     }
     if (!options_.every_point && StepsById(scenario_.plan).size() > kStepsOfShortPlan) {
       repeated_.emplace(baseline_.trace, baseline_.run->counts);

@@ -40,7 +40,7 @@ SharedState& Shared(char* mapping) { return *reinterpret_cast<SharedState*>(mapp
 
 // Makes an error of the worker's refusal. Its first byte is the kind of the message.
 tl::unexpected<std::string> ErrorOfRefusal(const std::string& message) {
-  return Error(message.empty() ? "the worker said nothing" : message.substr(1));
+  return Error(message.empty() ? "the worker process sent an empty reply" : message.substr(1));
 }
 
 }  // namespace
@@ -58,8 +58,8 @@ ErrorOr<std::unique_ptr<WorkerProcess>> WorkerProcess::Start(WorkerOptions optio
   if (!launched && worker->died_of() == SIGKILL) launched = worker->Launch();
   if (!launched && worker->died_of() == SIGKILL) {
     return Error(
-        "the worker process was killed twice (SIGKILL) while it loaded the library: the "
-        "library did it, or somebody else; " +
+        "the worker process was killed twice (SIGKILL) while loading the library, either by the "
+        "library or by another process; " +
         CauseOfKill());
   }
   if (!launched) return Error(launched.error());
@@ -71,7 +71,8 @@ WorkerProcess::~WorkerProcess() { KillAndReap(); }
 ErrorOr<void> WorkerProcess::Launch() {
   if (mapping_ == nullptr) {
     mapping_ = trace_.Map(kTraceFileSize);
-    if (mapping_ == nullptr || log_.fd() < 0) return SystemError("cannot make memory for traces");
+    if (mapping_ == nullptr || log_.fd() < 0)
+      return SystemError("cannot allocate shared memory for traces");
     fcntl(log_.fd(), F_SETFL, O_APPEND);
   }
   (void)!ftruncate(log_.fd(), 0);
@@ -81,7 +82,7 @@ ErrorOr<void> WorkerProcess::Launch() {
   Shared(mapping_).trace_size = 0;
   int sockets[2];
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, sockets) != 0) {
-    return SystemError("cannot make a socket pair");
+    return SystemError("cannot create a socket pair");
   }
   const auto pid = SpawnWorker(sockets[1]);
   close(sockets[1]);
@@ -93,7 +94,7 @@ ErrorOr<void> WorkerProcess::Launch() {
   if (!message) {
     if (WasInterrupted()) return Error(std::string(kInterrupted));
     const std::string log = LogTail(5);
-    return Error(options_.client + " ended the process while it was loaded (" + message.error() +
+    return Error(options_.client + " terminated the process during startup (" + message.error() +
                  ")" + (log.empty() ? "" : "\n" + log));
   }
   if (!message->starts_with('R')) {
@@ -318,7 +319,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   if (!message) {
     if (WasInterrupted()) return Error(std::string(kInterrupted));
     if (message.error() == kOverdue) {
-      return Error("the case was stopped because it had not ended after " +
+      return Error("the case timed out after " +
                    FormatDuration(options_.silence_ms * kMillisecond) + " of real time");
     }
     // Recognise lack of memory: the virtual host prints a message and aborts if it gets none.

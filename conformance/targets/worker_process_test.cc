@@ -22,7 +22,7 @@ TEST(WorkerProcess, StopsACaseThatDoesNotEndWithoutCallingItAHang) {
   ASSERT_TRUE(worker.has_value()) << worker.error();
   const auto trace = (*worker)->Run(Plan(), TraceLevel::kApi);
   ASSERT_FALSE(trace.has_value()) << *trace;
-  EXPECT_NE(trace.error().find("had not ended after 2s"), std::string::npos) << trace.error();
+  EXPECT_NE(trace.error().find("timed out after 2s"), std::string::npos) << trace.error();
   EXPECT_TRUE((*worker)->died());
 }
 

@@ -34,17 +34,17 @@ std::string NameOfKilledProcess(const WorkerProcess& worker, const ErrorOr<std::
                                 bool live) {
   const int signal = worker.died_of();
   if (signal != 0 && (live || IsTerminationSignal(signal))) {
-    return "its worker process (" + SignalName(signal) + ")";
+    return "the worker process (" + SignalName(signal) + ")";
   }
   if (!live) return {};
-  if (worker.died()) return "its worker process, which ended or no longer answered";
+  if (worker.died()) return "the worker process (exited or stopped responding)";
   // A daemon that is killed while it starts shows only as an error, so the case is repeated too.
   if (!trace) return trace.error();
   const auto ending = EndingOf(*trace);
   if (!ending) return {};
-  if (ending->service_ended.starts_with("signal SIGKILL")) return "its corosync (SIGKILL)";
+  if (ending->service_ended.starts_with("signal SIGKILL")) return "corosync (SIGKILL)";
   const bool killed = ending->kind == EndingKind::kCrash && ending->detail.starts_with("SIGKILL");
-  return killed ? "its client process (SIGKILL)" : "";
+  return killed ? "the client process (SIGKILL)" : "";
 }
 
 // Returns the place in the trace where the process died. Empty: client code was not running.
@@ -75,10 +75,10 @@ ErrorOr<std::string_view> RunUnlessKilled(WorkerProcess& worker, const TargetInf
     const std::string victim = NameOfKilledProcess(worker, trace, live);
     if (victim.empty()) {
       if (trace && deaths == 1) {
-        std::fprintf(stderr,
-                     "cmapsim: warning: %s: a process of a case was killed from outside; the case "
-                     "was run once more\n",
-                     info.name.c_str());
+        std::fprintf(
+            stderr,
+            "cmapsim: warning: %s: a test process was killed from outside, so its case was rerun\n",
+            info.name.c_str());
       }
       return trace;
     }
@@ -89,7 +89,8 @@ ErrorOr<std::string_view> RunUnlessKilled(WorkerProcess& worker, const TargetInf
       if (deaths >= kDeathsOfTheTargets) return trace;
     } else if (deaths >= kDeathsOfOthers) {
       if (!trace && live && !worker.died()) return Error(victim);
-      return Error("killed twice in the middle of one case: " + victim + "; " + CauseOfKill());
+      return Error("a process was killed twice during the same case: " + victim + "; " +
+                   CauseOfKill());
     }
     worker.End();
   }
@@ -105,9 +106,9 @@ ErrorOr<std::string_view> WorkerTarget::RunRepeated(const Plan& plan, TraceLevel
                                                     uint32_t repeat) {
   if (!plan.tasks.empty() && !info_.schedules_client()) {
     return Error(info_.is_driver ? "the plan has `tasks`, but a driver has only one thread; remove "
-                                   "`tasks`, or give --library"
+                                   "`tasks`, or use --library"
                                  : "the plan has `tasks`, but threads cannot be scheduled in real "
-                                   "time; leave out --real-time");
+                                   "time; omit --real-time");
   }
   const bool fits = plan.transport == info_.transport;
   if (!fits) {
@@ -127,8 +128,9 @@ ErrorOr<void> WorkerTarget::CheckOwnService(std::string_view trace) {
   for (const std::string_view how : {ending ? ending->service_ended : std::string_view(),
                                      std::string_view(lost.ended_by.data())}) {
     if (!how.starts_with("exit status") || how == "exit status 0") continue;
-    return Error("internal error: cmapsim's own service has ended with " + std::string(how) +
-                 "; this is a defect of cmapsim: report it with this command line\n" + LogTail(3));
+    return Error("internal error: cmapsim's own service terminated with " + std::string(how) +
+                 "; this is a bug in cmapsim, please report it with your command line\n" +
+                 LogTail(3));
   }
   lost_own_services_ = lost;
   return {};

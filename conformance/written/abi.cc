@@ -24,13 +24,12 @@ WrittenCase CheckSoname(const DynamicSymbols& symbols) {
   if (symbols.soname.empty()) {
     // A library that is preloaded before the genuine one needs no soname.
     return one.Saw("no soname",
-                   "the file has no soname: programs find it by the name libcmap.so.4 alone");
+                   "the file has no soname, so programs find it only if it is named libcmap.so.4");
   }
-  return one.SawUnlikeCorosync(
-      symbols.soname,
-      "expected the soname libcmap.so.4, got " + symbols.soname +
-          ": programs that are linked with corosync's libcmap do not find it; link it "
-          "with -Wl,-soname,libcmap.so.4");
+  return one.SawUnlikeCorosync(symbols.soname,
+                               "expected the soname libcmap.so.4, got " + symbols.soname +
+                                   ": programs linked against corosync's libcmap will not find the "
+                                   "library; link it with -Wl,-soname,libcmap.so.4");
 }
 
 WrittenCase CheckSymbolVersions(const DynamicSymbols& symbols) {
@@ -40,18 +39,17 @@ WrittenCase CheckSymbolVersions(const DynamicSymbols& symbols) {
     WrittenCase none =
         one.Saw("no symbol versions",
                 expected +
-                    "got none: programs that are linked with corosync's libcmap start, "
-                    "and the dynamic linker warns \"no version information available\"");
+                    "got none: programs linked against corosync's libcmap will start, but the "
+                    "dynamic linker warns \"no version information available\"");
     none.tolerated =
-        "Programs work with it. A version script (ld --version-script) ends the warning.";
+        "Programs still work. To remove the warning, use a version script (ld --version-script).";
     return none;
   }
   if (std::find(symbols.versions.begin(), symbols.versions.end(), kVersion) ==
       symbols.versions.end()) {
-    return one.SawUnlikeCorosync(
-        "without " + std::string(kVersion),
-        expected + "got " + symbols.versions.front() +
-            ": programs that are linked with corosync's libcmap do not start");
+    return one.SawUnlikeCorosync("without " + std::string(kVersion),
+                                 expected + "got " + symbols.versions.front() +
+                                     ": programs linked against corosync's libcmap will not start");
   }
   for (size_t i = 0; i < symbols.exports.size(); ++i) {
     const std::string& version = symbols.versions_of_exports[i];
@@ -62,7 +60,7 @@ WrittenCase CheckSymbolVersions(const DynamicSymbols& symbols) {
     }
     std::string detail = expected + "got ";
     detail += symbols.exports[i] + "@" + version;
-    detail += ": programs that are linked with corosync's libcmap do not find it";
+    detail += ": programs linked against corosync's libcmap will not find this symbol";
     return one.SawUnlikeCorosync(symbols.exports[i] + " has another version", detail);
   }
   return one.Saw(std::string(kVersion));
@@ -80,11 +78,12 @@ WrittenCase CheckFunctions(const std::vector<std::string>& missing,
       // Use a distinct outcome for unlisted functions. Otherwise an expectation that accepts "1
       // missing" would excuse any function.
       std::to_string(named.size()) + (lost.empty() ? " missing" : " missing and not listed"),
-      fmt::format("expected every function of corosync/cmap.h, {} {} missing: a program that "
-                  "calls one does not start, or ends at the call",
+      fmt::format("expected every function of corosync/cmap.h, but {} {} missing: a program that "
+                  "uses a missing function fails at startup or at the call",
                   fmt::join(named, ", "), named.size() == 1 ? "is" : "are"),
       {}, lost.empty() ? Conformity::kConforms : Conformity::kDeparts);
-  if (lost.empty()) seen.tolerated = "The expectations list them under `lacks`.";
+  if (lost.empty())
+    seen.tolerated = "The expectations file lists the missing functions under `lacks`.";
   return seen;
 }
 
@@ -98,7 +97,7 @@ std::vector<WrittenCase> CompareAbi(const DynamicSymbols& symbols,
 }
 
 std::vector<WrittenCase> CheckAbi(const TargetInfo& target, const std::vector<std::string>& known) {
-  std::string why = "a driver makes the calls, and no library is loaded";
+  std::string why = "there is no library file to inspect with --driver";
   if (!target.is_driver) {
     const auto symbols = ReadDynamicSymbols(target.library);
     if (symbols) return CompareAbi(*symbols, target.lacking_functions, known);

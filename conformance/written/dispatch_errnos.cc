@@ -34,15 +34,15 @@ WrittenCase CompareCall(WrittenCase one, const Cells& cells) {
   const Situation situation = SituationOf(*cell);
   const std::string outcome = cell->outcome.Sentence();
   if (IsUnrecorded(*cell)) {
-    return one.Saw(
-        outcome,
-        "corosync 3.1.7 was not seen to make this call: " + situation.Sentence() + ": " + outcome,
-        situation, Conformity::kUndocumented);
+    return one.Saw(outcome,
+                   "no result of corosync 3.1.7 is recorded for this call: " +
+                       situation.Sentence() + ": " + outcome,
+                   situation, Conformity::kUndocumented);
   }
   one.cell = *cell;
   return one.SawUnlikeCorosync(
       outcome,
-      fmt::format("expected {} as corosync 3.1.7, got {}: {}", cell->of_corosync->Sentence(),
+      fmt::format("expected {} (as in corosync 3.1.7), got {}: {}", cell->of_corosync->Sentence(),
                   outcome, situation.Sentence()),
       situation);
 }
@@ -65,7 +65,7 @@ std::string ErrnoWords(const DispatchCell& cell) {
 std::string OutcomeLine(const DispatchCell& cell, std::string_view modes) {
   std::string line = fmt::format("      {} pending, {}: {}", cell.pending ? "event" : "nothing",
                                  modes, cell.outcome.Sentence());
-  if (IsUnrecorded(cell)) line += "   (not in the record of corosync 3.1.7)";
+  if (IsUnrecorded(cell)) line += "   (not recorded for corosync 3.1.7)";
   if (DiffersFromCorosync(cell))
     line += "   (corosync 3.1.7: " + cell.of_corosync->Sentence() + ")";
   return line + "\n";
@@ -104,8 +104,8 @@ std::vector<WrittenCase> CompareDispatchCells(const Cells& cells) {
 
 std::string FormatDispatchTable(const Cells& cells) {
   std::string text =
-      "  cmap_dispatch by the errno of a call that it makes (* where the call's manual page does "
-      "not name the errno)\n";
+      "  result of cmap_dispatch when a C library call fails (*: errno not listed in that call's "
+      "manual page)\n";
   for (const auto& [call, of_call] : GroupedByName(cells, &CallWords)) {
     const auto of_errnos = GroupedByName(of_call, &ErrnoWords);
     for (const auto& [lines, errnos] : GroupedByName(of_errnos, &OutcomeLines)) {

@@ -117,7 +117,7 @@ ErrorOr<CellOutcome> RunDispatchCell(Target& target, const DispatchCell& cell) {
   const auto trace = target.Run(plan, TraceLevel::kApi);
   if (!trace) return Error(trace.error());
   const auto events = ParseTrace(*trace);
-  if (!events) return Error("a line of the trace is not a trace line: " + std::string(*trace));
+  if (!events) return Error("the trace has a malformed line: " + std::string(*trace));
   const History history = ReadHistory(PlanSteps(plan), plan.faults, *events);
   Operation judged;
   Operation later;

@@ -5,18 +5,18 @@
 not_reached:
   - clause: cmap_finalize.errors.*
     reason: >-
-      The function checks only whether the handle is valid. It then closes the connection without a request, and ignores
-      what fails while it closes.
+      The function checks only whether the handle is valid. It then closes the connection without sending a request, and
+      ignores any errors while closing.
   - clause: cmap_context_get.errors.*
     reason: >-
-      The function looks its handle up and copies a pointer. It makes no call of the C library and no request. Its only
-      error is CS_ERR_BAD_HANDLE, for an invalid handle, which the page does not name.
+      The function only looks up the handle and copies a pointer. It makes no C library call and sends no request. Its
+      only error is CS_ERR_BAD_HANDLE for an invalid handle, which the manual page does not list.
   - clause: cmap_context_set.errors.*
     reason: >-
-      The function looks its handle up and keeps a pointer. It makes no call of the C library and no request. Its only
-      error is CS_ERR_BAD_HANDLE, for an invalid handle, which the page does not name.
+      The function only looks up the handle and stores a pointer. It makes no C library call and sends no request. Its
+      only error is CS_ERR_BAD_HANDLE for an invalid handle, which the manual page does not list.
   - clause: cmap_fd_get.errors.*
     reason: >-
-      The function looks its handle up and returns a number that the connection has had since it was made. It makes no
-      call of the C library and no request. It can return CS_ERR_BAD_HANDLE, for an invalid handle, which the page does
-      not name, and the error of a connection that is still being made.
+      The function only looks up the handle and returns the connection's descriptor. It makes no C library call and
+      sends no request. It can fail only with CS_ERR_BAD_HANDLE for an invalid handle, which the manual page does not
+      list, or if the connection is still being established.

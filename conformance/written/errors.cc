@@ -19,7 +19,7 @@ namespace cmapsim {
 inline namespace written {
 namespace {
 
-constexpr char kNoPlan[] = "nobody has said yet how it comes about, or why it cannot";
+constexpr char kNoPlan[] = "cmapsim has no plan that causes this error code yet";
 
 WrittenCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness = {}) {
   const std::string way = witness.way.empty() ? "" : "/" + witness.way;
@@ -30,7 +30,7 @@ WrittenCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness
 std::string WhyCallShowsNothing(const FunctionErrorCode& pair, const Plan& plan,
                                 const History& history, const Operation& call) {
   if (call.step->raw_handle && call.result == "CS_ERR_BAD_HANDLE" && call.result != pair.code) {
-    return "the library gave out no handle such as the plan names";
+    return "the library never returned the handle value that the plan uses";
   }
   bool injected = false;
   for (int32_t line = 0; line < std::ssize(history.moments); ++line) {
@@ -40,7 +40,7 @@ std::string WhyCallShowsNothing(const FunctionErrorCode& pair, const Plan& plan,
     // A signal, or a fault of the service, need not be injected in the judged call.
     if (!RowOf(fault->kind).OfHost() || fault->kind == FaultKind::kHostSignal) continue;
     if (line < call.called || line > call.returned) {
-      return "the fault was injected before the call that it was meant for";
+      return "the fault was injected outside the intended call";
     }
   }
   if (injected || plan.faults.empty()) return {};
@@ -128,7 +128,7 @@ WrittenCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness&
                               std::string_view trace) {
   const WrittenCase one = ErrorCase(pair, witness);
   const auto events = ParseTrace(trace);
-  if (!events) return one.SawNothing("a line of the trace is not a trace line");
+  if (!events) return one.SawNothing("the trace has a malformed line");
   const History history = ReadHistory(PlanSteps(witness.plan), witness.plan.faults, *events);
   const Table<Operation>& operations = history.operations;
   const auto function = [](const Operation& of) -> const std::string& {
@@ -148,16 +148,17 @@ WrittenCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness&
   const std::string outcome(
       call.returned != kNotReturned ? call.result : EndingOf(trace).value_or(TraceEnding()).words);
   const Situation situation(SituationId::kPlan, WrittenPlan{witness.path, {}}.stem());
-  why = witness.means + (witness.possible ? "" : " (Robustness: no correct system does this.)");
+  why = witness.means +
+        (witness.possible ? "" : " (This tests robustness: it cannot happen on a correct system.)");
   if (outcome == pair.code) return one.Saw(outcome, why, situation);
   const Conformity conformity = JudgeOtherOutcome(witness.plan, trace, call);
   if (conformity == Conformity::kConforms) {
-    return one.SawNothing(why + " The library returns " + outcome + ", which is right too.");
+    return one.SawNothing(why + " The library returns " + outcome + ", which is also correct.");
   }
-  WrittenCase other = one.Saw(
-      outcome,
-      "expected " + pair.code + " of " + pair.function + ", got " + outcome + "; the case: " + why,
-      situation, conformity);
+  WrittenCase other = one.Saw(outcome,
+                              "expected " + pair.code + " from " + pair.function + ", got " +
+                                  outcome + "; test case: " + why,
+                              situation, conformity);
   other.unlike_corosync = conformity == Conformity::kUnknown;
   other.seen->step = call.step->id;
   for (Observation& seen : Judge(witness.plan, trace, {})) {

@@ -139,7 +139,7 @@ TEST(ErrorWitness, DepartsIfTheCallReturnsAnotherCode) {
     EXPECT_EQ(shown.seen->conformity, Conformity::kDeparts);
     EXPECT_EQ(shown.seen->outcome, result);
     EXPECT_EQ(shown.detail,
-              "expected CS_ERR_INTERRUPT of cmap_set, got " + result + "; the case: A signal.");
+              "expected CS_ERR_INTERRUPT from cmap_set, got " + result + "; test case: A signal.");
   }
 }
 
@@ -156,7 +156,7 @@ TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
   const WrittenCase early = CaseOfTrace(
       "0 > 0 initialize connection=0\n0 * 0 host.send.errno nth=2\n0 < 0 CS_ERR_INTERRUPT\n"
       "0 > 1 set connection=0\n0 < 1 CS_ERR_BAD_HANDLE\n0 = finished\n");
-  EXPECT_EQ(early.detail, "the fault was injected before the call that it was meant for");
+  EXPECT_EQ(early.detail, "the fault was injected outside the intended call");
   EXPECT_FALSE(early.seen.has_value());
 }
 

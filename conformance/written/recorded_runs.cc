@@ -63,7 +63,7 @@ WrittenCase RecordedCase(const WrittenPlan& plan) {
 }
 
 std::string Quoted(std::string_view line) {
-  return line.empty() ? "the end" : "\"" + std::string(line) + "\"";
+  return line.empty() ? "the end of the trace" : "\"" + std::string(line) + "\"";
 }
 
 }  // namespace
@@ -99,11 +99,12 @@ WrittenCase CompareWithRecording(const WrittenPlan& plan, std::string_view recor
     if (is.text == was) continue;
     if (is_shifted)
       return one.SawNothing(
-          "the client's pauses for the library's threads change the times in this plan");
+          "cannot compare with the recording, because the test client pauses for the library's "
+          "threads, which changes the timing");
     WrittenCase other =
         one.SawUnlikeCorosync("another run",
-                              "expected " + Quoted(was) + " as corosync 3.1.7, got " +
-                                  Quoted(is.text) + "; the case: " + means,
+                              "expected " + Quoted(was) + " (as in corosync 3.1.7), got " +
+                                  Quoted(is.text) + "; test case: " + means,
                               situation);
     other.seen->step = step;
     return other;

@@ -76,8 +76,8 @@ TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {
       CompareTexts(recording, "0 > 0 get\n0 < 0 CS_ERR_ACCESS\n0 = finished\n");
   EXPECT_TRUE(other.unlike_corosync);
   EXPECT_EQ(other.detail,
-            "expected \"- < 0 CS_OK\" as corosync 3.1.7, got \"- < 0 CS_ERR_ACCESS\"; the case: "
-            "One key is read.");
+            "expected \"- < 0 CS_OK\" (as in corosync 3.1.7), got \"- < 0 CS_ERR_ACCESS\"; test "
+            "case: One key is read.");
   EXPECT_TRUE(CompareTexts(recording, "0 > 0 get\n").unlike_corosync);
   EXPECT_FALSE(CompareTexts(recording, "0 < 0 NOT_OFFERED\n").seen) << "a library that lacks it";
 }

@@ -24,11 +24,10 @@ namespace cmapsim {
 inline namespace written {
 
 // The note in reports about cases that were left out, written or generated.
-inline constexpr char kLeftOut[] =
-    "left out, after others that crashed, hung, or cost a new daemon";
+inline constexpr char kLeftOut[] = "omitted after too many crashes, hangs or daemon restarts";
 
 // The same about the plans beyond WrittenCaseOptions::share.
-inline constexpr char kNotAsked[] = "left out by --cases";
+inline constexpr char kNotAsked[] = "omitted because of --cases";
 
 // The result of one written case for one clause.
 struct WrittenCase {

@@ -17,7 +17,7 @@ inline namespace search {
 inline constexpr int kFindingsRunAlone = 3;
 // Why the plan of a finding does not show it.
 inline constexpr std::string_view kNeedsEarlierCases =
-    "it needs earlier cases: its plan does not fail in this way in a new process";
+    "the failure needs earlier cases: the plan does not reproduce it in a new process";
 
 struct CheckContext {
   CheckContext(const RunnerOptions& given, std::vector<std::unique_ptr<Target>>& open)

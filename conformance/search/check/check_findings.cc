@@ -20,7 +20,7 @@ namespace cmapsim {
 inline namespace search {
 namespace {
 
-constexpr std::string_view kNotAgain = "it did not fail in this way when it was run once more";
+constexpr std::string_view kNotAgain = "the plan did not reproduce the failure when it was rerun";
 constexpr int kPropertiesAnnounced = 3;  // properties of one clause
 
 const char* ClockNote(const CheckContext& check) {
@@ -70,8 +70,9 @@ void CheckFindings::Announce(const SearchJob& job, std::string_view clause) {
   if (!check_.asked.Needs(clause)) return;
   const FailingCase& failing = *job.tally.clauses().at(clause).first_failing;
   CaseFinding found(job.property->name, failing);
-  std::string line = "finding: " + check_.info.name + ": " + found.id + " by " + found.property +
-                     ", seed " + std::to_string(check_.options.seed) + ClockNote(check_);
+  std::string line = "finding: " + check_.info.name + ": " + found.id + ", found by " +
+                     found.property + ", seed " + std::to_string(check_.options.seed) +
+                     ClockNote(check_);
   if (++announced_[clause] > kPropertiesAnnounced) {
     ++unannounced_;
     return;
@@ -99,7 +100,7 @@ void CheckFindings::AnnounceRemainingFindings(const std::vector<SearchJob>& jobs
   }
   if (unannounced_ == 0) return;
   check_.options.show("and " + Count(unannounced_, "more finding") +
-                      " of these clauses, by other properties; the report has all");
+                      " for these clauses from other properties; the report lists them all");
 }
 
 void CheckFindings::AnnounceFlaky(const SearchJob& job, std::string_view clause,
@@ -108,8 +109,8 @@ void CheckFindings::AnnounceFlaky(const SearchJob& job, std::string_view clause,
   if (!ReportIfUnwritten(directory_.WriteGenerated(flaky, check_.CaseOf(job, failing.case_index))))
     return;
   ReportIfUnwritten(WriteBeside(flaky, ".trace", failing.trace));
-  check_.options.say("flaky: " + check_.info.name + ": " + flaky.id + " by " + flaky.property +
-                     ", " + std::string(kNotTheTargets) + ": " + flaky.path);
+  check_.options.say("flaky: " + check_.info.name + ": " + flaky.id + ", found by " +
+                     flaky.property + "; " + std::string(kNotTheTargets) + ": " + flaky.path);
   examples_.insert_or_assign({job.property, clause}, std::move(flaky));
 }
 
@@ -122,7 +123,7 @@ std::string CheckFindings::Announce(const WrittenCase& written) {
       WriteTrace(found, *plan);
     path = found.path;
   }
-  check_.options.announce("finding: " + check_.info.name + ": " + written.clause + " by " +
+  check_.options.announce("finding: " + check_.info.name + ": " + written.clause + ", found by " +
                           written.property + ClockNote(check_) + (path.empty() ? "" : ": " + path));
   return path;
 }

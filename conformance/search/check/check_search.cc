@@ -24,7 +24,8 @@ void CheckSearch::CountCases(TargetReport& report) const {
     report.cases_injected += job.tally.injected();
     if (job.property->is_optional && !job.unprepared.empty()) {
       check_.options.say("note: " + check_.info.name +
-                         ": left out: " + std::string(Trimmed(job.unprepared, "\n")));
+                         ": skipped a case that could not be prepared: " +
+                         std::string(Trimmed(job.unprepared, "\n")));
       continue;
     }
     if (report.unprepared.empty()) report.unprepared = job.unprepared;

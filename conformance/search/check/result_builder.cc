@@ -152,7 +152,8 @@ Result ResultBuilder::ResultOf(const WrittenCase& written) {
 
 std::string ResultBuilder::WhyNotSeen(const SearchJob& job) const {
   if (!search_.problem().empty()) return "the check did not complete";
-  if (job.cases_run == 0 && !job.unprepared.empty()) return "not prepared: " + job.unprepared;
+  if (job.cases_run == 0 && !job.unprepared.empty())
+    return "a case could not be prepared: " + job.unprepared;
   if (job.cases_run == 0 && check_.CasesOfShard(job) > 0) return kLeftOut;
   return "the situation did not arise in " + Count(job.cases_run, "case") +
          (job.not_offered.empty() ? "" : "; not offered: " + job.not_offered);

@@ -257,29 +257,31 @@ std::string Statement(const Step& step) {
 
 // Returns an error if a C program cannot make this step.
 ErrorOr<void> CheckStepIsPossibleInC(const Step& step) {
-  if (step.after_ns) return Error("a step happens while the client waits");
-  if (step.user != 0 || step.group != 0) return Error("it connects as another user");
+  if (step.after_ns) return Error("the plan has a step that runs while the client waits");
+  if (step.user != 0 || step.group != 0) return Error("the plan connects as another user");
   if (FindStepInC(step) == nullptr)
-    return Error("it needs " + std::string(OpName(step.op)) + " steps");
-  if (step.duration_ns > kLongestSleep) return Error("it takes longer than a minute");
-  if (step.value && step.value->bytes.size() > kLongestLiteral) return Error("a value is too long");
+    return Error("the plan has " + std::string(OpName(step.op)) + " steps");
+  if (step.duration_ns > kLongestSleep)
+    return Error("the plan has a step that takes longer than a minute");
+  if (step.value && step.value->bytes.size() > kLongestLiteral)
+    return Error("the plan has a value that is too long");
   const auto shortcut = TypeSetBy(step.op);
   if (shortcut && IsFloating(*shortcut))
-    return Error("it sets a floating-point number by a shortcut");
+    return Error("the plan calls cmap_set_float or cmap_set_double");
   return {};
 }
 
 ErrorOr<void> CheckStepIsPossibleInC(const Plan& plan) {
-  if (!plan.faults.empty()) return Error("it needs faults");
-  if (!plan.tasks.empty()) return Error("it needs tasks");
-  if (plan.watch_process) return Error("it compares the state of its process");
-  if (IsOnlySimulated(plan)) return Error("it needs what only the simulated service can do");
+  if (!plan.faults.empty()) return Error("the plan injects faults");
+  if (!plan.tasks.empty()) return Error("the plan uses threads (`tasks`)");
+  if (plan.watch_process) return Error("the plan checks the state of the process");
+  if (IsOnlySimulated(plan)) return Error("the plan needs features of the simulated service");
   for (const FirstKey& key : plan.keys.value_or(std::vector<FirstKey>())) {
     if (key.read_only || !KeyLengthFits(key.key) || !KeyCharactersFit(key.key)) {
-      return Error("it needs a key that clients cannot write");
+      return Error("the plan needs an initial key that clients cannot write");
     }
   }
-  if (plan.steps.empty()) return Error("it makes no call");
+  if (plan.steps.empty()) return Error("the plan has no steps");
   for (const Step* step : StepsById(plan)) {
     if (auto possible = CheckStepIsPossibleInC(*step); !possible) return possible;
   }
@@ -313,10 +315,9 @@ class Program {
     // A line break would end the C comment, and a final backslash would continue it.
     for (const char c : shows) comment += c == '\n' || c == '\\' ? ' ' : c;
     comment += fmt::format(
-        ".\n// It prints each call and callback with the number of the plan's step, and the values "
-        "below it,\n// but does not judge them. It needs root and a running corosync, whose keys "
-        "it changes;\n"
-        "// or start it with `cmapsim run --`, which needs neither.\n"
+        ".\n// This program prints each call and callback with its step number and values, but\n"
+        "// does not check them. It needs root and a running corosync, whose keys it changes.\n"
+        "// Alternatively, start it with `cmapsim run --`, which needs neither.\n"
         "//   cc -Wall -Wextra -Werror -o {} {}{}{} -lcmap && {}\n",
         ShellWord(program), named ? "" : "-x c ", ShellWord(file), WordsToLink(library),
         ShellWord(run));

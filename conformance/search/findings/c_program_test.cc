@@ -149,16 +149,17 @@ TEST(CProgram, LinksTheCheckedLibraryUnlessItIsTheMachines) {
 
 TEST(CProgram, SaysWhyNoProgramCanShowIt) {
   EXPECT_EQ(WhyNoCProgram("faults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: []"),
-            "it needs faults");
-  EXPECT_EQ(WhyNoCProgram("steps: [{op: service, action: kill}]"), "it needs service steps");
+            "the plan injects faults");
+  EXPECT_EQ(WhyNoCProgram("steps: [{op: service, action: kill}]"), "the plan has service steps");
   EXPECT_EQ(WhyNoCProgram("steps: [{op: set, by: peer, after: 1s, key: a, value: uint8:1}]"),
-            "a step happens while the client waits");
+            "the plan has a step that runs while the client waits");
   EXPECT_EQ(WhyNoCProgram("keys: [{key: abc, value: uint8:1, read_only: true}]\nsteps: []"),
-            "it needs a key that clients cannot write");
+            "the plan needs an initial key that clients cannot write");
   EXPECT_EQ(WhyNoCProgram("keys: [{key: a, value: uint8:1}]\nsteps: []"),
-            "it needs a key that clients cannot write");
-  EXPECT_EQ(WhyNoCProgram("steps: [{op: sleep, duration: 1h}]"), "it takes longer than a minute");
-  EXPECT_EQ(WhyNoCProgram("steps: []"), "it makes no call");
+            "the plan needs an initial key that clients cannot write");
+  EXPECT_EQ(WhyNoCProgram("steps: [{op: sleep, duration: 1h}]"),
+            "the plan has a step that takes longer than a minute");
+  EXPECT_EQ(WhyNoCProgram("steps: []"), "the plan has no steps");
   EXPECT_EQ(WhyNoCProgram("steps: [{op: initialize}]"), "");
 }
 

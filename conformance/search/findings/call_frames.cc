@@ -120,7 +120,7 @@ std::vector<std::string> LinesOf(const CallStack& stack) {
   std::vector<std::string> lines;
   for (const CallFrame& frame : stack.frames) {
     if (lines.size() == kMostFrames) break;
-    lines.push_back((stack.has_left_main ? "after the return from " : "in ") + TextOf(frame));
+    lines.push_back((stack.has_left_main ? "after returning from " : "in ") + TextOf(frame));
   }
   if (!stack.advice.empty()) lines.push_back(stack.advice);
   return lines;

@@ -8,6 +8,7 @@
 #include "conformance/judge/history.h"
 #include "conformance/judge/observation_text.h"
 #include "conformance/spec/clause.h"
+#include "conformance/spec/clause_ids.h"
 #include "sim/core/lists.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -72,7 +73,9 @@ bool FailsToReturn(const History& history, const Operation& call, const Observat
 std::string HeadlineOf(const History& history, const Operation* call, const Observation& seen) {
   if (seen.aspect == ObservationTopic::kLeftovers)
     return "after the last cmap_finalize: " + seen.outcome;
-  if (call == nullptr) return "the plan as a whole gives " + seen.outcome;
+  if (call == nullptr && seen.clause == id::undocumented_recorded_runs)
+    return "the trace differs from the recorded trace of corosync";
+  if (call == nullptr) return "the outcome of the whole plan is " + seen.outcome;
   const Step& step = *call->step;
   std::string text = IsLibraryCall(step.op) ? FunctionOf(step.op) : std::string(OpName(step.op));
   if (step.op == Op::kDispatch) text += "(" + DispatchModeName(step.mode) + ")";
@@ -80,7 +83,7 @@ std::string HeadlineOf(const History& history, const Operation* call, const Obse
     return text + (history.ending == EndingKind::kCrash
                        ? fmt::format(" crashes with {}", history.ending_detail)
                    : history.ending == EndingKind::kExit
-                       ? " ends the process: " + EndingText(history)
+                       ? " terminates the process: " + EndingText(history)
                        : " never returns: " + EndingText(history));
   }
   if (call->returned == kNotReturned) return text + ": " + DepartureText(seen);
@@ -100,7 +103,7 @@ std::string ExpectedText(Observation seen) {
   seen.suspects.clear();
   const Expectation* const recorded = CorosyncExpectations().Find(seen.clause, seen.situation);
   if (seen.conformity == Conformity::kUndocumented && recorded != nullptr) {
-    seen.detail = fmt::format("expected \"{}\" as with corosync, got \"{}\"{}{}",
+    seen.detail = fmt::format("expected \"{}\" (as in corosync), got \"{}\"{}{}",
                               fmt::join(recorded->accept, "\" or \""), seen.outcome,
                               seen.detail.empty() ? "" : ": ", seen.detail);
   }
@@ -117,7 +120,7 @@ std::string AllowedErrorsText(const Operation& call) {
     const Excuse excuse = ExcuseFor(call.hits, name);
     if (excuse == Excuse::kNoEffect || excuse == Excuse::kOpenEffect) AddListed(codes, name);
   }
-  return codes.empty() ? "" : "; the fault also allows " + codes;
+  return codes.empty() ? "" : "; also acceptable after this fault: " + codes;
 }
 
 // Returns what came of the call: a comment for its line, and one for each of its last callbacks.
@@ -134,7 +137,7 @@ std::vector<std::string> ResultsOf(const History& history, const Operation& call
   if (call.hits.Has(DispatchRow::kSignal)) lines[0] += ", interrupted by a signal";
   if (std::cmp_greater(call.callbacks, kCallbacksShown))
     lines[0] +=
-        fmt::format(", {} callbacks, of which the last {} follow", call.callbacks, kCallbacksShown);
+        fmt::format(", {} callbacks (the last {} are shown)", call.callbacks, kCallbacksShown);
   for (const Moment& moment : history.moments) {
     if (moment.kind != Moment::Kind::kCallback || moment.operation != call.index) continue;
     if (lines.size() > kCallbacksShown) lines.erase(lines.begin() + 1);

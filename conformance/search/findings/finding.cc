@@ -83,7 +83,7 @@ std::string WithoutMiddle(std::string_view text, size_t most) {
 ErrorOr<void> WriteFindingFile(const std::string& path, std::string_view text) {
   const std::string directory = std::filesystem::path(path).parent_path();
   if (!MakeDirectories(directory, 0777, /*always=*/0700))
-    return Error(NoteWriteError(SystemError(directory + ": cannot create this directory").value()));
+    return Error(NoteWriteError(SystemError(directory + ": cannot create directory").value()));
   return WriteFileAtomically(path, text);
 }
 

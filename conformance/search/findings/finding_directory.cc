@@ -55,9 +55,9 @@ ErrorOr<void> FindingDirectory::WriteGenerated(CaseFinding& finding, const Plan&
 }
 
 ErrorOr<void> FindingDirectory::WriteShrunk(CaseFinding& finding, const ShrunkPlan& shrunk) const {
-  FindingFacts facts = {{"shrunk", Count(shrunk.accepted, "time") + ", by trying " +
+  FindingFacts facts = {{"shrunk", Count(shrunk.accepted, "time") + ", after trying " +
                                        Count(shrunk.tried, "plan") +
-                                       (shrunk.complete ? "" : ", then the time was up")}};
+                                       (shrunk.complete ? "" : "; stopped at the time limit")}};
   facts.emplace_back("note", finding.note);
   return Write(finding, FindingHead(facts) + FormatGeneratedPlan(shrunk.plan));
 }
@@ -84,7 +84,7 @@ ErrorOr<void> ClearFindings(const std::string& directory) {
   for (const fs::path& path : old) {
     if (!fs::remove(path, error) && error) {
       return Error("cannot remove " + path.string() +
-                   ", a finding of an earlier check: " + error.message());
+                   " (a finding from an earlier check): " + error.message());
     }
   }
   return {};

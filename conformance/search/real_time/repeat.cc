@@ -80,8 +80,9 @@ class Repeating {
                                    const std::vector<Sighting>& sightings) {
     if (costly_again_ >= kMostCostly) {
       for (const Sighting& sighting : sightings) {
-        sighting.job->tally.Confirm(clause, sighting.failing,
-                                    "; not run again, since others failed again and took long");
+        sighting.job->tally.Confirm(
+            clause, sighting.failing,
+            "; not rerun, because other slow failures were already reproduced");
       }
       return {};
     }
@@ -119,12 +120,12 @@ class Repeating {
       Tally& tally = sighting.job->tally;
       if (shown != nullptr) {
         tally.Confirm(clause, sighting.failing,
-                      RepetitionsText(again, of) + " by " + shown->job->property->name);
+                      RepetitionsText(again, of) + " of a case from " + shown->job->property->name);
       } else {
         tally.MarkFlaky(clause, sighting.failing,
-                        "; seen in " +
+                        "; failed in " +
                             Count(tally.clauses().at(clause).to_repeat.cases.count, "case") +
-                            ", and not again in " + Count(of, "repetition"));
+                            ", but was not reproduced in " + Count(of, "repetition"));
       }
     }
   }
@@ -176,7 +177,7 @@ void MarkUnrepeatedAsFlaky(std::vector<SearchJob>& jobs) {
   for (SearchJob& job : jobs) {
     for (const auto& [clause, tally] : job.tally.clauses()) {
       if (tally.to_repeat.first.empty() || tally.to_repeat.settled) continue;
-      job.tally.MarkFlaky(clause, tally.to_repeat.first.front(), "; could not be run again");
+      job.tally.MarkFlaky(clause, tally.to_repeat.first.front(), "; could not be rerun");
     }
   }
 }
@@ -218,7 +219,7 @@ ErrorOr<std::set<const WrittenCase*>> RepeatWrittenCases(
       ++failed_again;
       continue;
     }
-    one.detail += "; not again in " + Count(kWrittenCaseTries, "run");
+    one.detail += "; not reproduced in " + Count(kWrittenCaseTries, "run");
     flaky.insert(&one);
   }
   return flaky;

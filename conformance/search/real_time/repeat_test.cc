@@ -68,7 +68,8 @@ TEST_F(Repeats, AFailureThatIsNeverSeenAgainIsFlaky) {
   EXPECT_EQ(Of(0).result.verdict, Verdict::kFlaky);
   EXPECT_EQ(Of(0).result.compatible, Verdict::kFlaky);
   EXPECT_FALSE(Of(0).first_failing);
-  EXPECT_EQ(Of(0).result.detail, "not called; seen in 2 cases, and not again in 24 repetitions");
+  EXPECT_EQ(Of(0).result.detail,
+            "not called; failed in 2 cases, but was not reproduced in 24 repetitions");
 }
 
 TEST_F(Repeats, OneFailureInAllRepetitionsIsEnough) {

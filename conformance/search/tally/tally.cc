@@ -96,7 +96,7 @@ std::string ObservationJudge::NoteOn(const Observation& seen) const {
   if (seen.conformity != Conformity::kConforms || known->is_shipped || !known->IsRequiredOf(build_))
     return {};
   return " (" + expectations_.target + " " + VersionWords(known->versions) +
-         " is known to depart: the expectation no longer holds)";
+         " should have a known departure here, so the expectation is out of date)";
 }
 
 SituationTally& TallyOf(const Situation& situation, std::vector<SituationTally>& tallies) {

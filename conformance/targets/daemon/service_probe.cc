@@ -58,7 +58,7 @@ Lacks ProbeMissingFeaturesWithin(std::chrono::milliseconds limit, const std::str
   auto told = lacks->get_future();
   std::thread([lacks, library] { lacks->set_value(ProbeMissingFeatures(library)); }).detach();
   if (told.wait_for(limit) == std::future_status::ready) return told.get();
-  return Error("the service takes clients, but did not answer a request in " +
+  return Error("the service accepts connections, but did not reply to a request within " +
                std::to_string(limit.count()) + " ms");
 }
 
@@ -84,7 +84,7 @@ ErrorOr<ProbedService> ProbeService(const DaemonOptions& options, const std::str
     Transport spoken = wanted;
     if (Handshake("cmap", static_cast<int>(options.ready_timeout.count()), &spoken) !=
         HandshakeResult::kAccepted) {
-      return Error("the service took one client and refused the next");
+      return Error("the service accepted the first connection, but refused the second");
     }
     if (std::ranges::count(probed.transports, spoken) == 0) probed.transports.push_back(spoken);
     if (wanted != Transport::kSocket) continue;

@@ -47,7 +47,7 @@ void DriverTarget::PrintLastOutputLines(std::string_view trace) const {
   if (!ending || (ending->kind != EndingKind::kCrash && ending->kind != EndingKind::kExit)) return;
   const std::string lines = LogTail(kLastLines);
   if (lines.empty() || said.fetch_add(1) >= kMostSaid) return;
-  std::fprintf(stderr, "cmapsim: the driver ended (%.*s); its last lines:\n%s\n",
+  std::fprintf(stderr, "cmapsim: the driver terminated (%.*s); its last output was:\n%s\n",
                static_cast<int>(ending->words.size()), ending->words.data(), lines.c_str());
 }
 

@@ -41,7 +41,7 @@ ErrorOr<void> PipedDriver::Start() {
   std::array<int, 2> in;
   std::array<int, 2> out;
   if (pipe2(in.data(), O_CLOEXEC) != 0 || pipe2(out.data(), O_CLOEXEC) != 0) {
-    return SystemError("no pipe for the driver");
+    return SystemError("cannot create a pipe for the driver");
   }
   // In the sandbox processes have other ids than in /proc, so the shell reads its own from there.
   const std::string script = "read -r id rest </proc/self/stat; echo $id; exec " + command_;
@@ -52,7 +52,7 @@ ErrorOr<void> PipedDriver::Start() {
   to_ = in[1];
   from_ = out[0];
   pid_ = pid.value_or(-1);
-  if (!pid) return Error("the driver cannot be started: " + pid.error());
+  if (!pid) return Error("cannot start the driver: " + pid.error());
   proc_id_ = 0;
   if (ReadLine()) proc_id_ = std::atoi(line_.c_str());
   return {};
@@ -61,7 +61,7 @@ ErrorOr<void> PipedDriver::Start() {
 ErrorOr<Hello> PipedDriver::Introduce() {
   if (auto started = Start(); !started) return Error(started.error());
   const bool said = ReadLine();
-  auto hello = said ? ReadHello(line_) : Error("the driver ended before its hello");
+  auto hello = said ? ReadHello(line_) : Error("the driver exited before it sent its hello line");
   Stop();
   return hello;
 }
@@ -95,7 +95,7 @@ bool PipedDriver::ReadLine() {
       if (!line_.empty()) return true;
       continue;
     }
-    if (read_.size() > kLongestLine) Refuse("the driver's line is longer than 4 MiB");
+    if (read_.size() > kLongestLine) Refuse("the driver sent a line longer than 4 MiB");
     AwaitLine();
     std::array<char, 65536> block;
     const ssize_t n = read(from_, block.data(), block.size());

@@ -105,7 +105,7 @@ ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
     // knet only marks the case as unprepared.
     is_unprepared_ = !UsesKnet(plan);
     daemon_.UseKnet(true);
-    return is_unprepared_ ? Error("without knet, " + started.error()) : started;
+    return is_unprepared_ ? Error("in a configuration without knet: " + started.error()) : started;
   }
   if (auto prepared = PrepareKeys(plan); !prepared) return prepared;
   if (auto given = PassFaultsToShim(plan); !given) return given;
@@ -172,7 +172,7 @@ ErrorOr<void> LiveCase::PassFaultsToShim(const Plan& plan) {
   case_.orders = nullptr;
   if (!HasServiceFaults(plan)) return {};
   if (daemon_.orders() == nullptr || !daemon_.orders()->attached) {
-    return Error("the plan has faults of the service; " + std::string(kNoShim));
+    return Error("cannot run the plan: " + std::string(kNoShim));
   }
   case_.orders = daemon_.orders();
   case_.orders->Give(plan);
@@ -338,8 +338,8 @@ ErrorOr<void> LiveCase::WatchClient() {
       return {};
     }
     if (state_.carried_out == LiveState::kOtherStepsMax) {
-      return Error("more than " + std::to_string(LiveState::kOtherStepsMax) +
-                   " steps of others in one case");
+      return Error("a case has more than " + std::to_string(LiveState::kOtherStepsMax) +
+                   " steps that are not run by the client");
     }
     AwaitMessages(std::min(clock_.TimeUntilNextPoll(), case_.TimeUntilOthers()));
   }
@@ -466,7 +466,7 @@ ErrorOr<void> LiveCase::FinishPeerStep() {
   const auto done = peer_.Finish();
   const Other other = *case_.at_peer;
   case_.at_peer.reset();
-  if (!done) return Error("the peer process ended while it carried out a step");
+  if (!done) return Error("the peer process exited during a step");
   if (done->step == other.step->id) RecordFinishedStep(other, done->result);
   return {};
 }

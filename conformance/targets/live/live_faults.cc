@@ -17,18 +17,17 @@ bool HasServiceFaults(const Plan& plan) {
 ErrorOr<void> CheckLiveFaults(const Plan& plan, bool real_time) {
   if (HasServiceFaults(plan) && plan.faults.size() > ServiceOrders::kFaultsMax) {
     return Error("the plan has " + std::to_string(plan.faults.size()) +
-                 " faults, and a real corosync is given no more than " +
-                 std::to_string(ServiceOrders::kFaultsMax) +
-                 ": take some out, or run the plan simulated (--service=sim)");
+                 " faults, but the limit with a real corosync is " +
+                 std::to_string(ServiceOrders::kFaultsMax) + "; remove some, or use --service=sim");
   }
   for (size_t i = 0; real_time && i < plan.faults.size(); ++i) {
     const Fault& fault = plan.faults[i];
     const FaultRow& row = RowOf(fault.kind);
     const Nanos most_ns = row.OfHost() ? kLongestLiveDelay : kLongestServiceDelay;
     if (!row.Takes(FaultField::kDelay) || fault.delay_ns <= most_ns) continue;
-    return Error("fault " + std::to_string(i) + ", " + FaultName(fault) + ", delays by more than " +
-                 std::to_string(most_ns / kMillisecond) +
-                 "ms, which is the most in real time: shorten it, or leave out --real-time");
+    return Error("fault " + std::to_string(i) + " (" + FaultName(fault) +
+                 ") has a delay of more than " + std::to_string(most_ns / kMillisecond) +
+                 "ms, which is the limit in real time; shorten it, or omit --real-time");
   }
   return {};
 }

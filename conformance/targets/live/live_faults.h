@@ -21,8 +21,8 @@ inline constexpr Nanos kLongestServiceDelay = kSecond;
 
 // Why faults of the service cannot hit a daemon, and what to do.
 inline constexpr char kNoShim[] =
-    "the daemon does not call libqb by a shim: link it with libqb.so, or run the plan simulated "
-    "(--service=sim)";
+    "service faults cannot be injected, because cmapsim cannot intercept the daemon's libqb calls; "
+    "link the daemon with libqb.so, or use --service=sim";
 
 // Whether the plan has a fault that is injected in the service, and not in the client's host.
 [[nodiscard]] bool HasServiceFaults(const Plan& plan);

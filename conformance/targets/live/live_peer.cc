@@ -45,10 +45,10 @@ ErrorOr<void> LivePeer::Launch(const std::string& library_dir) {
   close(ends[1]);
   channel_ = std::make_unique<MessageChannel>(ends[0]);
   std::string greeting;
-  if (pid_ < 0 || !channel_->Receive(greeting)) greeting = "Eits process could not be started";
+  if (pid_ < 0 || !channel_->Receive(greeting)) greeting = "Ecannot start the process";
   if (greeting.starts_with('R')) return {};
   End();
-  return Error("the peer, a second client for the steps of others: " + greeting.substr(1));
+  return Error("the peer (a second client that cmapsim runs) failed: " + greeting.substr(1));
 }
 
 void LivePeer::End() {
@@ -71,7 +71,7 @@ ErrorOr<void> LivePeer::Ask(const std::string& message) {
     }
   }
   End();
-  return Error("the peer process has ended, or the daemon does not answer it");
+  return Error("the peer process exited, or got no reply from the daemon");
 }
 
 ErrorOr<void> LivePeer::Prepare(const Plan& plan) {

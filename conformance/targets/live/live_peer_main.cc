@@ -115,8 +115,8 @@ cs_error_t Peer::Write(const std::string& key, const Value& value) {
 ErrorOr<void> Peer::SetFirstKey(const FirstKey& first) {
   if (before_[first.key] == first.value) return {};
   if (first.read_only) {
-    return Error("key " + first.key +
-                 " is to be read-only, which only a corosync that has it so by itself can offer");
+    return Error("initial key " + first.key +
+                 " cannot be made read-only in a real corosync; use --service=sim");
   }
   const cs_error_t result = Write(first.key, first.value);
   if (result == CS_OK) return {};
@@ -126,7 +126,7 @@ ErrorOr<void> Peer::SetFirstKey(const FirstKey& first) {
 
 ErrorOr<void> Peer::LoadPlan(std::string_view plan_bytes) {
   auto plan = DecodePlan(plan_bytes);
-  if (!plan) return Error("the peer does not understand the plan");
+  if (!plan) return Error("the peer cannot decode the plan");
   plan_ = std::move(*plan);
   steps_ = StepsById(plan_);
   return {};
@@ -187,19 +187,19 @@ ErrorOr<void> Peer::CleanUp() {
     const cs_error_t result = RestoreKey(key, value);
     // Accept CS_ERR_ACCESS: the case could not write that key either, so the daemon has changed it.
     if (result != CS_OK && result != CS_ERR_ACCESS) {
-      return Error("cannot put back key " + key + ": " + CsErrorName(result));
+      return Error("cannot restore key " + key + ": " + CsErrorName(result));
     }
   }
   const auto before = std::exchange(before_, {});
   // This call also detects a dead daemon, which a read cannot tell from an absent key.
   const cs_error_t result = DeleteScratchKeys();
   has_cleaned_ = result == CS_OK;
-  if (result != CS_OK) return Error("cannot look for keys: " + CsErrorName(result));
+  if (result != CS_OK) return Error("cannot list keys: " + CsErrorName(result));
   // Check that the deleted keys are gone, because later cases would find them: after an iteration,
   // corosync may answer CS_OK and keep the key (docs/corosync/observed.md, Iterators).
   if (std::ranges::count(steps_, Op::kIterNext, &Step::op) == 0) return {};
   for (const auto& [key, value] : before) {
-    if (!value && Read(key)) return Error("key " + key + " is still there after its deletion");
+    if (!value && Read(key)) return Error("key " + key + " still exists after it was deleted");
   }
   return {};
 }
@@ -233,7 +233,7 @@ ErrorOr<void> LoadInstalledLibcmap(CmapApi& api) {
   }
   const std::vector<std::string> missing = ResolveCmapApi(library, api);
   if (missing.empty()) return {};
-  return Error("the installed libcmap has no " + missing.front());
+  return Error("the installed libcmap does not define " + missing.front());
 }
 
 }  // namespace

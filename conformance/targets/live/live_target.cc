@@ -74,7 +74,9 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bo
   info.real_time = spec.real_time || is_driver;
   info.lacking_features = spec.not_offered;
   info.no_service_faults = LineOf(said, "no faults of the service");
-  if (is_driver) info.no_service_faults = "the daemon's shim does not know a driver's connections";
+  if (is_driver)
+    info.no_service_faults =
+        "service faults cannot be injected when a driver runs against a real daemon";
   return std::unique_ptr<LiveTarget>(new LiveTarget(std::move(info), std::move(*worker)));
 }
 

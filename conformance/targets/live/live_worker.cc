@@ -132,16 +132,16 @@ std::optional<Options> ParseArguments(int argc, char** argv) {
     const size_t equals = argument.find('=');
     if (equals == std::string::npos ||
         !ParseArgument(argument.substr(0, equals), argument.substr(equals + 1), options)) {
-      std::cerr << "cmapsim_live_worker: wrong argument " << argument
-                << "; this program is started by cmapsim, see the head of its source\n";
+      std::cerr << "cmapsim_live_worker: invalid argument " << argument
+                << "; this is an internal program of cmapsim\n";
       return std::nullopt;
     }
   }
   if (options.peer_fd >= 0) return options;
   const bool has_client = !options.library.empty() || !options.driver.empty();
   if (options.control_fd < 0 || options.trace_fd < 0 || !has_client) {
-    std::cerr << "cmapsim_live_worker: --control-fd, --trace-fd and --library are needed; this "
-                 "program is started by cmapsim\n";
+    std::cerr << "cmapsim_live_worker: --control-fd, --trace-fd and --library are required; this "
+                 "is an internal program of cmapsim\n";
     return std::nullopt;
   }
   return options;
@@ -210,7 +210,7 @@ class Worker {
     memcpy(&head, request.data(), sizeof head);
     auto plan = DecodePlan(std::string_view(request).substr(sizeof head));
     if (!plan) {
-      return after(control.Send("Ethe plan's bytes are not those of this build of cmapsim") &&
+      return after(control.Send("Ethe plan was encoded by a different build of cmapsim") &&
                        control.Send("U"),
                    Next::kRequest);
     }

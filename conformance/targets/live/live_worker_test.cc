@@ -321,12 +321,12 @@ TEST_P(LiveWorkerTest, PlansThatCannotRunLiveAreRefusedWithAReason) {
   if (real_time()) {
     EXPECT_NE(Run("faults:\n  - {fault: service.reply.delay, delay: 2s}\nsteps:\n"
                   "  - {op: initialize, connection: 0}\n")
-                  .find("fault 0, service.reply.delay, delays by more than 1000ms"),
+                  .find("fault 0 (service.reply.delay) has a delay of more than 1000ms"),
               std::string::npos);
   }
   EXPECT_NE(Run("keys:\n  - {key: test.r, value: uint8:1, read_only: true}\nsteps:\n"
                 "  - {op: initialize, connection: 0}\n")
-                .find("key test.r is to be read-only"),
+                .find("key test.r cannot be made read-only"),
             std::string::npos);
   EXPECT_EQ(Run(kCallbacks), kCallbacksTrace) << "after a refusal";
 }

@@ -39,7 +39,7 @@ ErrorOr<RunResult> RunOneWorld(const std::shared_ptr<ChildHost>& host, const Wor
 ErrorOr<int> RunLiveWorlds(const std::shared_ptr<ChildHost>& host, WorldSpec spec, bool can_copy) {
   const MemoryFile left("cmapsim-request");
   const MemoryFile checkpoint("cmapsim-world");
-  if (fcntl(left.fd(), F_SETFD, 0) != 0) return SystemError("making a file in memory");
+  if (fcntl(left.fd(), F_SETFD, 0) != 0) return SystemError("cannot create an in-memory file");
   std::get<OwnInitEntry>(spec.entry)
       .words.push_back(std::string(kSuccessionArgument) + "=" + std::to_string(left.fd()));
   for (;;) {

@@ -122,13 +122,14 @@ ErrorOr<CaseCost> MeasureCase(SimulatedTarget& target, const Plan& plan, TraceLe
     SystemCallCount counter(pid);
     const int64_t calls = counter.CountDuring([&] { run(count); });
     if (calls < 0 && problem.empty()) {
-      problem = SystemError("system calls cannot be counted: ptrace").value();
+      problem = SystemError("cannot count system calls: ptrace").value();
     }
     return calls;
   };
   const int64_t few_calls = calls_of(few);
   const int64_t more_calls = few_calls < 0 ? -1 : calls_of(few + cases);
-  if (problem.empty() && target.worker_pid() != pid) problem = "the worker ended meanwhile";
+  if (problem.empty() && target.worker_pid() != pid)
+    problem = "the worker exited during the measurement";
   if (!problem.empty()) return Error(problem);
   CaseCost cost;
   cost.system_calls = static_cast<double>(more_calls - few_calls) / cases;

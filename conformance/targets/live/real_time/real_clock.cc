@@ -137,8 +137,8 @@ class RealClock final : public CaseClock {
     // The client is not asleep, but has used little CPU time, so the machine is starving it.
     return Error("this machine is too slow: after " + FormatDuration(taken_ns) +
                  " a case is still in " + std::string(OperationUnderWay(case_.Trace())) +
-                 ", its client having computed for no more than " +
-                 FormatDuration(ProcessCpuTime(case_.client)) + "; run fewer things beside it");
+                 ", and its client has had only " + FormatDuration(ProcessCpuTime(case_.client)) +
+                 " of CPU time; reduce the load on the machine");
   }
 
   Nanos TimeUntilNextPoll() const override {
