@@ -1,4 +1,4 @@
-"""Rules that test a libcmap or its clients in any workspace that has cmapsim as a repository.
+"""Rules that test a libcmap or its clients in any workspace that depends on cmapsim.
 
     load("@cmapsim//conformance:defs.bzl", "cmap_conformance_test")
 
@@ -16,7 +16,7 @@
     )
 
 For cmap_conformance_test, each clause of the manual pages is a test case in the test's XML.
-`--test_filter=GLOB` selects clauses, and `--runs_per_test=N` tries other cases in each run.
+`--test_filter=GLOB` selects clauses, and `--runs_per_test=N` generates different cases in each run.
 Plans and traces of failures are in the test's undeclared outputs
 (bazel-testlogs/.../test.outputs/outputs.zip).
 """
@@ -30,14 +30,14 @@ cmap_cluster_test = _cmap_cluster_test
 def _shared_object(ctx):
     files = [f for f in ctx.files.library if f.basename.endswith(".so") or ".so." in f.basename]
     if len(files) != 1:
-        fail("library must be one shared object, and %s is %d" % (ctx.attr.library.label, len(files)))
+        fail("library must provide exactly one shared object, but %s provides %d" % (ctx.attr.library.label, len(files)))
     return files[0]
 
 def _cmap_conformance_test_impl(ctx):
     service = ctx.attr.service
     if ctx.attr.service_command and service not in ["", "both"]:
         # buildifier: disable=print
-        print("%s: service = %r has no effect, because service_command is the service" % (ctx.label.name, service))
+        print("%s: service = %r is ignored, because service_command is set" % (ctx.label.name, service))
     options = {
         "--service": "" if ctx.attr.service_command else service,
         "--service-command": ctx.expand_location(ctx.attr.service_command, ctx.attr.data),
@@ -99,30 +99,32 @@ def cmap_conformance_test(
         corosync_library_dir = None,
         service_command = None,
         **kwargs):
-    """Checks a client library against the promises of the manual pages.
+    """Checks a libcmap or a CMAP service against the manual pages.
 
     Args:
-      name: of the test.
-      library: the libcmap.so.4 to test, a label or an absolute path; the installed one by default.
-        The libraries that it needs can be in the same directory: name them in `data`.
-      service: "sim", "corosync" (a real daemon), "both", or "served" (cmapsim's own service in a
-        real daemon's place). With "corosync" and "both", the test fails if there is no daemon. The
-        default is "both" if the test names a daemon, here or in its arguments, and "sim" otherwise.
-      expectations: a label of a file with the known departures of the library. By default those of
-        corosync 3.1.
-      cases: the number of cases for each target. By default 10000 simulated and 750 live.
+      name: the name of the test.
+      library: the libcmap.so.4 to test, as a label or an absolute path. The default is the
+        installed one. If it needs other libraries from the same directory, list them in `data`.
+      service: "sim", "corosync" (a real daemon), "both", or "served" (cmapsim's own service,
+        running in place of a real daemon). With "corosync" and "both", the test fails if there is
+        no daemon. The default is "both" if an attribute or an argument specifies a daemon, and
+        "sim" otherwise.
+      expectations: the label of a file that lists the library's known departures. The default is
+        the file for corosync 3.1.
+      cases: the number of cases per target. The default is 10000 with the simulated service, and
+        750 with a real one.
       shards: the number of shards into which the cases are split.
       transport: libqb's transport: "shm", "socket" or "both".
-      clause: a glob of clauses to check. `--test_filter` replaces it.
-      driver: in place of a library, the command of a program that makes the calls in another
-        language (docs/guides/porting.md): "python3 $(rootpath driver.py)", with the file in `data`.
-      corosync: a daemon to run live: a path, or `$(rootpath LABEL)` of a daemon in `data`. By
-        default the installed one.
-      corosync_library_dir: the path of the directory with this daemon's libraries.
-      service_command: a shell command that starts a service other than corosync. The test then
-        judges this service through the library. It replaces `service`. `$(rootpath LABEL)` is a
-        file of `data`.
-      **kwargs: the attributes of every test: size, timeout, data, args, env, tags and so on.
+      clause: a glob that selects the clauses to check. `--test_filter` overrides it.
+      driver: a command that starts a driver (docs/guides/porting.md), which is tested instead of a
+        library. For example, use "python3 $(rootpath driver.py)", and list the file in `data`.
+      corosync: the real daemon to test, as a path or as `$(rootpath LABEL)` of a file in `data`.
+        The default is the installed one.
+      corosync_library_dir: the directory that contains the daemon's libraries.
+      service_command: a shell command that starts a service other than corosync, which is then
+        tested through the library. It overrides `service`. Use `$(rootpath LABEL)` to refer to a
+        file in `data`.
+      **kwargs: the common test attributes, such as size, timeout, data, args, env and tags.
     """
     library_path = library if is_path(library) else ""
     _cmap_conformance_test(
@@ -144,7 +146,7 @@ def cmap_conformance_test(
 def _corpus_directory(ctx):
     directories = {file.short_path.rpartition("/")[0] or ".": None for file in ctx.files.corpus}.keys()
     if len(directories) > 1:
-        fail("corpus has files of %s; expected those of one directory" % " and ".join(directories))
+        fail("corpus files must all be in one directory, but are in %s" % " and ".join(directories))
     return directories[0] if directories else ""
 
 def _cmap_client_test_impl(ctx):
@@ -203,20 +205,22 @@ def cmap_client_test(
     """Searches for faults that break a program that uses libcmap.
 
     Args:
-      name: of the test.
-      program: the program, a label or an absolute path. `args` are its arguments.
-      plan: a label of a plan with the keys that the program needs, and the steps of others.
-      expectations: a label of a file with the user's expectations of every run, and the known
+      name: the name of the test.
+      program: the program to test, as a label or an absolute path. Pass its arguments in `args`.
+      plan: the label of a plan with the keys that the program needs, and any steps that other
+        clients or the service take.
+      expectations: the label of a file with your requirements for every run, and the known
         findings.
-      mode: "sweep" (every fault at every point, one at a time) or "fuzz" (several at once,
-        generated from a seed).
-      shards: the number of shards into which a sweep is split. With "fuzz" each shard has its own
-        seed.
-      runs: the number of runs of each shard, with "fuzz". By default 2000.
-      corpus: the files of one directory: cases that showed new behaviour in earlier runs of "fuzz".
-      options: more options of `cmapsim sweep` or `cmapsim fuzz`.
-      **kwargs: the attributes of every test: size, timeout, args, data, tags and so on. The
-        program gets the variables of `env` and `env_inherit`.
+      mode: "sweep" injects every fault at every fault point, one per run. "fuzz" injects several
+        faults per run, generated from a seed.
+      shards: the number of shards into which a sweep is split. With "fuzz", each shard uses a
+        different seed.
+      runs: with "fuzz", the number of runs per shard. The default is 2000.
+      corpus: the cases that caused new behaviour in earlier runs of "fuzz". All files must be in
+        one directory.
+      options: additional options for `cmapsim sweep` or `cmapsim fuzz`.
+      **kwargs: the common test attributes, such as size, timeout, args, data and tags. The
+        variables in `env` and `env_inherit` are passed to the program.
     """
     program_path = program if is_path(program) else ""
     _cmap_client_test(

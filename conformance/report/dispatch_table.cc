@@ -119,8 +119,8 @@ std::string FormatGrid(std::span<const ServiceCells> services, std::span<const s
     for (size_t i = 0; i < line.size(); ++i)
       widths[i] = std::max(widths[i], line[i].plain.size() + 2);
   }
-  std::string out =
-      fmt::format("cmap_dispatch with the {} service{}\n", names, counted ? ", in cases" : "");
+  std::string out = fmt::format("cmap_dispatch with the {} service{}\n", names,
+                                counted ? " (verdict and number of cases)" : "");
   const auto situations = std::ranges::lower_bound(rows, kDispatchSituations.size()) - rows.begin();
   for (const auto& line : lines) {
     if (&line - lines.data() == situations + 1) out += "error codes (CS_ERR_):\n";
@@ -145,9 +145,9 @@ std::string FormatHeadline(std::span<const ServiceCells> services) {
   const bool has_known = verdicts.erase(Verdict::kExpectedFail) > 0;
   verdicts.erase(Verdict::kPass);
   const char* const state =
-      std::ranges::any_of(verdicts, &IsFinding) ? "Some cells of this table fail"
-      : verdicts.empty()                        ? "All is well in this table"
-                         : "No cell of this table fails, but some lack evidence";
+      std::ranges::any_of(verdicts, &IsFinding) ? "Some cells in this table fail"
+      : verdicts.empty()                        ? "No failures in this table"
+                         : "No failures in this table, but some cells have no evidence";
   return fmt::format("{}{}.\n", state,
                      has_known ? "; `known` marks recorded defects, such as corosync's own" : "");
 }
@@ -169,19 +169,20 @@ std::string FormatLegend(std::span<const ServiceCells> services, std::span<const
     AddListed(words, "known: a known departure", "; ");
   }
   if (any({}, &AreAllCasesForged))
-    AddListed(words, "*: only for an errno that no real system gives there", "; ");
+    AddListed(words, "*: seen only with an errno that cannot really occur there", "; ");
   if (counted && any({}, [](const auto& cell) { return cell.unknown > 0; })) {
-    AddListed(words, "?: unknown, no evidence", "; ");
+    AddListed(words, "?: cases with an unknown result", "; ");
   }
-  if (rows.size() < kDispatchRowCount) AddListed(words, "only codes that fail are shown", "; ");
+  if (rows.size() < kDispatchRowCount) AddListed(words, "only failing error codes are shown", "; ");
   if (!words.empty()) words += "\n";
   const auto has_cases = [](const DispatchCellSummary& cell) { return cell.cases > 0; };
   const bool by_signal =
       any(kInterruptCode, [](const auto& cell) { return cell.cases > cell.forged; });
   if (rows.size() == kDispatchRowCount && any("signal", has_cases) && !by_signal) {
-    words += any(kInterruptCode, has_cases)
-                 ? "No real signal gave CS_ERR_INTERRUPT, only the forged errno EINTR did.\n"
-                 : "No real signal gave CS_ERR_INTERRUPT.\n";
+    words +=
+        any(kInterruptCode, has_cases)
+            ? "CS_ERR_INTERRUPT was returned only for an injected EINTR, never for a real signal.\n"
+            : "CS_ERR_INTERRUPT was never returned for a real signal.\n";
   }
   return words;
 }

@@ -23,7 +23,7 @@ constexpr std::string_view kCommon[] = {"TRY_AGAIN", "INVALID_PARAM", "ACCESS", 
                                         "INTERRUPT", "NOT_SUPPORTED", "MESSAGE_ERROR", "NO_MEMORY"};
 
 std::string_view CellTextOfVerdict(Verdict verdict) {
-  if (verdict == Verdict::kPass) return "witnessed";
+  if (verdict == Verdict::kPass) return "observed";
   if (verdict == Verdict::kFlaky) return "flaky";
   if (verdict == Verdict::kNotReached) return "not reached";
   return verdict == Verdict::kSkipped ? "skipped" : "departs";
@@ -62,11 +62,10 @@ class ErrorCodes {
     std::map<std::string_view, int> counts;
     for (const Pair& pair : pairs_) ++counts[CellTextOfVerdict(pair.verdict)];
     std::string text;
-    for (const std::string_view cell :
-         {"witnessed", "not reached", "departs", "flaky", "skipped"}) {
+    for (const std::string_view cell : {"observed", "not reached", "departs", "flaky", "skipped"}) {
       if (counts[cell] > 0) AddListed(text, fmt::format("{} {}", counts[cell], cell));
     }
-    return fmt::format("pairs of function and error code: {} of {}", text, pairs_.size());
+    return fmt::format("error codes of these functions: {} ({} in total)", text, pairs_.size());
   }
 
   void AddToPair(const Result& result) {

@@ -30,24 +30,20 @@ const std::vector<Result>& SampleResults() {
 
 TEST(ErrorCodesTable, HasOneRowForEachFunctionAndOneColumnForEachCode) {
   EXPECT_EQ(FormatErrorCodes(SampleResults(), /*details=*/false),
-            "                      TRY_AGAIN      LIBRARY\n"
-            "  cmap_get            witnessed      departs\n"
-            "  cmap_finalize       not reached    not reached\n"
-            "\n"
-            "                      NOT_EXIST\n"
-            "  cmap_get            departs\n"
-            "\n"
-            "  pairs of function and error code: 1 witnessed, 2 not reached, 2 departs of 5\n");
+            "                      TRY_AGAIN      LIBRARY\n  cmap_get            observed       "
+            "departs\n  cmap_finalize       not reached    not reached\n\n                      "
+            "NOT_EXIST\n  cmap_get            departs\n\n  error codes of these functions: 1 "
+            "observed, 2 not reached, 2 departs (5 in total)\n");
 }
 
 TEST(ErrorCodesTable, CountsAFlakyPair) {
   EXPECT_TRUE(FormatErrorCodes({ResultForErrorCode("cmap_get", "CS_ERR_LIBRARY", kFlaky)}, false)
-                  .ends_with("pairs of function and error code: 1 flaky of 1\n"));
+                  .ends_with(": 1 flaky (1 in total)\n"));
 }
 
 TEST(ErrorCodesTable, TellsEachPlanAndEachReasonOnce) {
   const std::string text = FormatErrorCodes(SampleResults(), /*details=*/true);
-  EXPECT_NE(text.find("  cmap_get            TRY_AGAIN      witnessed: No space.\n"
+  EXPECT_NE(text.find("  cmap_get            TRY_AGAIN      observed: No space.\n"
                       "                                     plan: a.yaml\n"),
             std::string::npos)
       << text;

@@ -46,14 +46,14 @@ std::string ListExercisingProperties(const Clause& clause,
     if (!IsListed(clause.id, property.clauses)) continue;
     out += "  " + property.name + ": " + property.sentence + "\n";
   }
-  return out.empty() ? "" : "\nproperties that exercise it:\n" + out;
+  return out.empty() ? "" : "\nproperties that test this clause:\n" + out;
 }
 
 // Names the plans that make a function return a code, or says why there is none.
 std::string ListPlansOfErrorCode(const FunctionErrorCode& pair) {
   if (pair.witnesses.empty())
-    return "\nno plan can make the function return it:\n" + WrapAndIndent(pair.reason);
-  std::string out = "\nplans that show it:\n";
+    return "\nno plan can make the function return this code:\n" + WrapAndIndent(pair.reason);
+  std::string out = "\nplans that cause this code:\n";
   for (const ErrorWitness& witness : pair.witnesses) {
     out += "  " + witness.path;
     if (!witness.AppliesTo(Transport::kShm)) out += " (socket only)";
@@ -69,7 +69,7 @@ std::string ExplainEachDispatchMode(std::string_view code) {
   for (int32_t mode = kDispatchOne; mode <= kDispatchOneNonblocking; ++mode) {
     const std::string_view why = WhyImpossible(mode, code);
     out += "  " + DispatchModeName(mode) + ": ";
-    out += why.empty() ? "possible; generated cases and the errno matrix inject its cause\n"
+    out += why.empty() ? "possible; tested by generated cases and by the errno matrix\n"
                        : "impossible\n" + WrapAndIndent(why, 4);
   }
   return out;
@@ -77,14 +77,14 @@ std::string ExplainEachDispatchMode(std::string_view code) {
 
 // Says what tests a clause that no property exercises. Empty: properties exercise it.
 std::string ExplainIndirectJudging(const Clause& clause, const std::vector<Property>& properties) {
-  if (!clause.not_judged.empty()) return "\nnot judged:\n" + WrapAndIndent(clause.not_judged);
+  if (!clause.not_judged.empty()) return "\nnot tested:\n" + WrapAndIndent(clause.not_judged);
   if (!clause.offered.empty()) {
-    return "\njudged by whether the library has " + clause.offered + ", and a case called it\n";
+    return "\npasses if the library defines " + clause.offered + " and a case calls it\n";
   }
   std::string out;
   for (const std::string& id : clause.judged_as) {
     const Clause& base = *ClauseRegister::Get().Find(id);
-    out += "\njudged as: " + id + "\n" + WrapAndIndent(base.text) +
+    out += "\ntested through: " + id + "\n" + WrapAndIndent(base.text) +
            ListExercisingProperties(base, properties);
   }
   return out;
@@ -103,15 +103,16 @@ std::string ExplainHowClauseIsTested(const Clause& clause,
   }
   if (clause.id == id::undocumented_dispatch_errno) {
     out +=
-        "\nevery errno in every mode: fixtures/expectations/dispatch_matrix_corosync_3_1_7.csv\n";
+        "\ncorosync's result for each errno and mode: "
+        "fixtures/expectations/dispatch_matrix_corosync_3_1_7.csv\n";
   }
   if (clause.id.starts_with("undocumented.abi.")) {
-    out += "\nevery check of a library looks at its file\n";
+    out += "\ntested by inspecting the library file\n";
   }
   if (clause.id == id::undocumented_recorded_runs) {
-    out += "\nplans and what their runs show: fixtures/plans/recorded\n";
+    out += "\nplans and their recorded results: fixtures/plans/recorded\n";
   }
-  return out.empty() ? "\nno property exercises it yet\n" : out;
+  return out.empty() ? "\nno property tests this clause yet\n" : out;
 }
 
 std::string JoinAcceptedOutcomes(const Expectation& e) {
@@ -172,7 +173,7 @@ std::string ExplainSituation(const Situation& situation) {
   if (!ParameterForm(row.parameter).empty() && situation.parameter().empty()) {
     out += "parameter: " + IdWithParameterPlaceholder(row) + "\n";
   }
-  out += "\nclauses that can be judged in it:\n" + ClausesOf(row);
+  out += "\nclauses that can be tested in this situation:\n" + ClausesOf(row);
   std::string known;
   for (const Expectation& e : expectations.list()) {
     const bool same = situation.parameter().empty()
@@ -196,12 +197,12 @@ std::string ListProperties(const Glob& glob) {
     out += one->name + ": a property\n" + WrapAndIndent(one->sentence);
   if (found.size() != 1) return out;
   const Property& property = *found[0];
-  out += property.small_plans ? "  Its cases are enumerated, and are the same at every seed.\n"
+  out += property.small_plans ? "  Its cases are enumerated, and are the same for every seed.\n"
                               : "  Its cases are generated from the seed.\n";
-  return out + fmt::format(
-                   "\nclauses that it exercises:\n  {}\n\nto run it:\n  cmap_test "
-                   "--gtest_filter='*.{}'\n",
-                   fmt::join(property.clauses, "\n  "), TestNameOf(property.name, property.mode));
+  return out +
+         fmt::format(
+             "\nclauses that it tests:\n  {}\n\nto run it:\n  cmap_test --gtest_filter='*.{}'\n",
+             fmt::join(property.clauses, "\n  "), TestNameOf(property.name, property.mode));
 }
 
 std::string ListSituations(const Glob& glob) {

@@ -43,39 +43,40 @@ TEST(ExplainTest, AnErrorOfDispatchSaysWhyAModeCannotReturnIt) {
 }
 
 TEST(ExplainTest, AClauseThatNothingTestsSaysSo) {
-  ExpectContainsAll(ExplanationOfClause("cmap_dispatch.all"), {"no property exercises it yet\n"});
+  ExpectContainsAll(ExplanationOfClause("cmap_dispatch.all"),
+                    {"no property tests this clause yet\n"});
 }
 
 TEST(ExplainTest, AClauseJudgedAsOthersNamesThemAndTheirProperties) {
   const std::string text = ExplanationOfClause("cmap_dispatch.values");
-  ExpectContainsAll(text, {"\njudged as: cmap_dispatch.one\n  One or more callbacks run, ",
+  ExpectContainsAll(text, {"\ntested through: cmap_dispatch.one\n  One or more callbacks run, ",
                            "dispatch/one/deleted: ONE after a tracker was deleted\n",
-                           "\njudged as: cmap_dispatch.one_nonblocking\n"});
+                           "\ntested through: cmap_dispatch.one_nonblocking\n"});
   EXPECT_EQ(text.find("no property"), std::string::npos) << text;
 }
 
 TEST(ExplainTest, ADeclaredFunctionIsJudgedByItsCalls) {
   ExpectContainsAll(ExplanationOfClause("cmap.h.cmap_set_int8.declared"),
-                    {"judged by whether the library has cmap_set_int8, and a case called it\n"});
+                    {"passes if the library defines cmap_set_int8 and a case calls it\n"});
 }
 
 TEST(ExplainTest, AClauseThatNoRunCanShowSaysWhy) {
   ExpectContainsAll(ExplanationOfClause("cmap_set.header"),
-                    {"\nnot judged:\n  A compiler sees whether a header declares it"});
+                    {"\nnot tested:\n  A compiler sees whether a header declares it"});
 }
 
 TEST(ExplainTest, AnErrorCodeNamesThePlansThatShowIt) {
   ExpectContainsAll(
       ExplanationOfClause("cmap_dispatch.errors.CS_ERR_INTERRUPT"),
-      {"\nplans that show it:\n",
+      {"\nplans that cause this code:\n",
        "  fixtures/plans/errors/cmap_dispatch.CS_ERR_INTERRUPT.shm.yaml (shm only)\n",
        "  fixtures/plans/errors/cmap_dispatch.CS_ERR_INTERRUPT.socket.yaml (socket only)\n    "});
 }
 
 TEST(ExplainTest, AnErrorCodeWithoutAPlanSaysWhy) {
-  ExpectContainsAll(
-      ExplanationOfClause("cmap_context_get.errors.CS_ERR_ACCESS"),
-      {"\nno plan can make the function return it:\n  The function looks its handle up"});
+  ExpectContainsAll(ExplanationOfClause("cmap_context_get.errors.CS_ERR_ACCESS"),
+                    {"\nno plan can make the function return this code:\n  The function only looks "
+                     "up the handle"});
 }
 
 TEST(ExplainTest, AGlobAndAPageListTheirClauses) {
@@ -105,10 +106,11 @@ TEST(ExplainTest, LinesFitAScreen) {
 TEST(ExplainTest, ASituationNamesItsClausesAndWhatIsExpected) {
   const std::string text = ExplainSituation(SituationId::kOnlyDeletedTrackers);
   ExpectContainsAll(
-      text, {"deleted_tracker.only\n", "sentence: only events of deleted trackers pending\n",
-             "clauses that can be judged in it:\n  cmap_dispatch.*\n  cmap_fd_get.poll\n",
-             "expectations of corosync:\n",
-             "  cmap_dispatch.one [deleted_tracker.only]: CS_ERR_BAD_HANDLE, 0 callbacks\n"});
+      text,
+      {"deleted_tracker.only\n", "sentence: only events of deleted trackers pending\n",
+       "clauses that can be tested in this situation:\n  cmap_dispatch.*\n  cmap_fd_get.poll\n",
+       "expectations of corosync:\n",
+       "  cmap_dispatch.one [deleted_tracker.only]: CS_ERR_BAD_HANDLE, 0 callbacks\n"});
 }
 
 // A situation without its parameter stands for all of its parameters.

@@ -55,15 +55,15 @@ std::string ClassName(std::string_view target) {
   return name;
 }
 
-// "cmap_dispatch.all: first to go wrong in 34 of 40 cases; 2 clauses follow from it: ..."
+// "cmap_dispatch.all: fails first in 34 of 40 cases; causes 2 other clauses to fail: ..."
 std::string DescribeCause(const CheckCause& cause) {
   std::string text = cause.clause;
   if (cause.of > 0) {
-    text += fmt::format(": first to go wrong in {} of {}", cause.cases, Count(cause.of, "case"));
+    text += fmt::format(": fails first in {} of {}", cause.cases, Count(cause.of, "case"));
   }
   if (cause.also.empty()) return text;
-  return text +
-         fmt::format("; {} more failed by it: {}", cause.also.size(), fmt::join(cause.also, ", "));
+  return text + fmt::format("; causes {} to fail: {}", Count(cause.also.size(), "other clause"),
+                            fmt::join(cause.also, ", "));
 }
 
 // Returns the clause that failed before this one. Empty: there is none, or this clause is a cause
@@ -83,7 +83,7 @@ std::string FailureElement(const TargetReport& report, const Result& result) {
       fmt::format("{}: {}", documented ? "documented" : "compatible",
                   VerdictName(documented ? result.verdict : result.compatible));
   const std::string cause = ClauseFailingBefore(report, result.clause);
-  const std::string follows = cause.empty() ? "" : "follows from " + cause + ": ";
+  const std::string follows = cause.empty() ? "" : "caused by " + cause + ": ";
   std::string evidence;
   if (!result.property.empty()) evidence += "property: " + result.property + "\n";
   evidence += fmt::format("documented: {}, compatible: {}\n{}\n", VerdictName(result.verdict),
@@ -101,7 +101,7 @@ std::string FailureElement(const TargetReport& report, const Result& result) {
 
 // JUnit has failures and errors. An error does not blame the tested code.
 std::string ErrorElementForFlaky(const Result& result) {
-  const std::string message = fmt::format("{}: {}", MessageOfResult(result), kNotTheTargets);
+  const std::string message = fmt::format("{}; {}", MessageOfResult(result), kNotTheTargets);
   std::string evidence = result.detail + "\n";
   if (!result.plan.empty()) evidence += "plan: " + result.plan + "\n";
   return JunitElement("error", {{"message", message}, {"type", "flaky"}}, evidence);

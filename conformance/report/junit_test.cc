@@ -113,9 +113,9 @@ TEST(JunitTest, AFlakyResultIsAnError) {
   EXPECT_NE(xml.find("failures=\"0\" errors=\"1\""), std::string::npos) << xml;
   const Parsed parsed = Parse(xml);
   ASSERT_EQ(parsed.Named("error").size(), 1u) << xml;
-  EXPECT_EQ(
-      parsed.Named("error")[0]->attributes.at("message"),
-      "dispatch/all: blocked: a defect of cmapsim or of this machine's load, not of the target");
+  EXPECT_EQ(parsed.Named("error")[0]->attributes.at("message"),
+            "dispatch/all: blocked; the likely cause is machine load or a bug in cmapsim, not the "
+            "target");
 }
 
 TEST(JunitTest, AFailureHasItsEvidence) {
@@ -178,11 +178,11 @@ TEST(JunitTest, AFailureNamesItsCause) {
   const auto failures = xml.Named("failure");
   ASSERT_EQ(failures.size(), 2U);
   EXPECT_EQ(failures[0]->attributes.at("message"),
-            "follows from a.unlike: two: expected <this>, got \"that\" & more");
+            "caused by a.unlike: two: expected <this>, got \"that\" & more");
   EXPECT_NE(failures[0]->text.find("\ncause: a.unlike\n"), std::string::npos);
   EXPECT_EQ(failures[1]->attributes.at("message"), "one: not as corosync") << "the cause itself";
   EXPECT_EQ(xml.Named("property").back()->attributes.at("value"),
-            "a.unlike: first to go wrong in 3 of 4 cases; 1 more failed by it: a.fails");
+            "a.unlike: fails first in 3 of 4 cases; causes 1 other clause to fail: a.fails");
 }
 
 TEST(JunitTest, ATargetThatWasNotTestedIsSkipped) {

@@ -128,18 +128,19 @@ std::string WhyCheckIsIncomplete(Reports reports, const CheckScope& scope) {
   }
   if (why.empty()) why = scope.undone;
   for (const TargetReport& report : reports) {
-    if (why.empty() && !report.unprepared.empty()) why = "not prepared: " + report.unprepared;
+    if (why.empty() && !report.unprepared.empty())
+      why = "a case could not be prepared: " + report.unprepared;
   }
   return why.substr(0, why.find('\n'));
 }
 
 // The result of a check with fewer cases than evidence needs, because the user asked for few.
 Outcome OutcomeOfFewCases(Reports reports, const CheckScope& scope, size_t lacking) {
-  const std::string_view each = reports.size() > 1 ? " of each target" : "";
-  return {0, fmt::format("no difference in {}{}; {} {} more for evidence{}",
-                         Count(scope.few_cases, "case"), each, Count(lacking, "clause"),
-                         lacking == 1 ? "needs" : "need",
-                         scope.clause_glob == "*" ? "" : " (" + LimitingOptions(scope) + ")")};
+  const std::string_view each = reports.size() > 1 ? " per target" : "";
+  return {
+      0, fmt::format("no difference in {}{}; {} {} more evidence{}", Count(scope.few_cases, "case"),
+                     each, Count(lacking, "clause"), lacking == 1 ? "needs" : "need",
+                     scope.clause_glob == "*" ? "" : " (" + LimitingOptions(scope) + ")")};
 }
 
 Outcome DecideOutcome(Reports reports, const CheckScope& scope) {
@@ -150,13 +151,13 @@ Outcome DecideOutcome(Reports reports, const CheckScope& scope) {
                            Few(failing, kClausesNamed),
                            undone.empty() ? "" : "; not complete: " + undone)};
   }
-  if (!undone.empty()) return {2, "not complete: nothing failed in what was run; " + undone};
+  if (!undone.empty()) return {2, "not complete: no failures so far; " + undone};
   if (const size_t flaky = ClausesWith(reports, IsFlaky).size(); flaky > 0) {
-    return {
-        2, fmt::format("flaky: {} did not fail again: {}", Count(flaky, "clause"), kNotTheTargets)};
+    return {2, fmt::format("flaky: {} failed, but passed when rerun; {}", Count(flaky, "clause"),
+                           kNotTheTargets)};
   }
   if (std::ranges::count(LackingFunctions(reports), "cmap_initialize") > 0) {
-    return {2, "not complete: nearly each case needs cmap_initialize"};
+    return {2, "not complete: almost every case needs cmap_initialize"};
   }
   const size_t judged = ClausesWith(reports, IsJudged).size();
   const std::string few = LimitingOptions(scope);
@@ -165,23 +166,24 @@ Outcome DecideOutcome(Reports reports, const CheckScope& scope) {
     return {2, "nothing was judged (" + few + ")" + ListOtherClauses(": ", reports, {})};
   }
   if (const size_t lacking = CountClausesLackingEvidence(reports, /*owed=*/true); lacking > 0) {
-    return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
+    return {2, fmt::format("inconclusive: {} with too little evidence", Count(lacking, "clause"))};
   }
   if (const size_t lacking = CountClausesLackingEvidence(reports, /*owed=*/false); lacking > 0) {
     if (CasesLeftOut(reports).empty()) return OutcomeOfFewCases(reports, scope, lacking);
-    return {2, fmt::format("inconclusive: {} without evidence", Count(lacking, "clause"))};
+    return {2, fmt::format("inconclusive: {} with too little evidence", Count(lacking, "clause"))};
   }
   if (scope.shard.index > 0) {
-    return {0, fmt::format("conforms in this share of the cases (shard {} of {}); the first shard "
-                           "checks the evidence",
+    return {0, fmt::format("conforms in this share of the cases (shard {} of {}); only the first "
+                           "shard checks that there is enough evidence",
                            scope.shard.index + 1, scope.shard.total)};
   }
   if (!few.empty()) {
     const size_t asked = ClauseRegister::Get().Select(scope.clause_glob).size();
-    return {
-        0, fmt::format("conforms in what was asked: {} of {} judged, {} left out ({}){}", judged,
-                       Count(asked, "clause"), ClauseRegister::Get().clauses().size() - judged, few,
-                       ListSkippedClauses(reports))};
+    return {0,
+            fmt::format("conforms in what was asked: {} of {} tested, {} untested in total ({}){}",
+                        judged, Count(asked, "selected clause"),
+                        ClauseRegister::Get().clauses().size() - judged, few,
+                        ListSkippedClauses(reports))};
   }
   return {0, "conforms" + ListSkippedClauses(reports)};
 }
@@ -205,9 +207,9 @@ std::string NoteOnShortenedWaits(const TargetReport& report) {
     AddListed(waits, FormatDuration(report.longest_reply_ms * kMillisecond) + " for a reply",
               " and ");
   }
-  return waits.empty()
-             ? ""
-             : "The library keeps waking, so it got shorter waits: at most " + waits + ".\n";
+  return waits.empty() ? ""
+                       : "The library wakes up periodically, so waits were shortened to at most " +
+                             waits + ".\n";
 }
 
 std::vector<std::string> DescribeOmittedCases(const TargetReport& report) {
@@ -215,16 +217,17 @@ std::vector<std::string> DescribeOmittedCases(const TargetReport& report) {
   if (report.cases_left_out > 0)
     lines.push_back(Count(report.cases_left_out, "more case") + " " + kLeftOut);
   if (report.cases_not_asked > 0)
-    lines.push_back(Count(report.cases_not_asked, "written plan") + " " + kNotAsked);
+    lines.push_back(Count(report.cases_not_asked, "shipped plan") + " " + kNotAsked);
   return lines;
 }
 
 std::string DescribeMissingEvidence(const search::ClauseLackingEvidence& lacking, size_t parts) {
   if (lacking.parts.empty()) {
-    return fmt::format("{}: {} of {}", lacking.clause, Count(lacking.cases, "case"), kCasesWanted);
+    return fmt::format("{}: tested in {}, needs {}", lacking.clause, Count(lacking.cases, "case"),
+                       kCasesWanted);
   }
   return lacking.clause +
-         ": seen too rarely: " + Few(lacking.parts, parts == 0 ? lacking.parts.size() : parts);
+         ": too few cases for: " + Few(lacking.parts, parts == 0 ? lacking.parts.size() : parts);
 }
 
 std::string ListMissingEvidence(const TargetReport& report, std::string_view indent, size_t clauses,

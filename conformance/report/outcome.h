@@ -1,7 +1,7 @@
 // Sums up a check in one line and one exit status.
 //
 //   const Outcome outcome = OutcomeOf(reports, {.clause_glob = "cmap_set.*"});
-//   outcome.line      // "conforms in what was asked: 40 of 42 clauses judged, 548 left out ..."
+//   outcome.line      // "conforms in what was asked: 40 of 42 selected clauses tested, ..."
 //   outcome.status    // 0
 //
 // Each first word has one meaning and one status:
@@ -70,8 +70,9 @@ struct Outcome {
 
 [[nodiscard]] Outcome OutcomeOf(std::span<const TargetReport> reports, const CheckScope& scope);
 
-// Describes a clause that lacks evidence: "cmap_get.value: 1 case of 3", "cmap_set.key_limits: seen
-// too rarely: 3 characters". Names at most `parts` of its parts (0: all), and counts the others.
+// Describes a clause that lacks evidence: "cmap_get.value: tested in 1 case, needs 3", or
+// "cmap_set.key_limits: too few cases for: 3 characters". Names at most `parts` of its parts (0:
+// all), and counts the others.
 [[nodiscard]] std::string DescribeMissingEvidence(const search::ClauseLackingEvidence& lacking,
                                                   size_t parts);
 

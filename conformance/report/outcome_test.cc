@@ -35,7 +35,7 @@ TEST(Outcome, SaysConformsIfEvidenceIsEnough) {
 TEST(Outcome, IsInconclusiveIfATargetLacksEvidence) {
   const Outcome outcome = OutcomeOfReports(
       {ReportWithVerdict(kPass, 9, {kFew, kParts}), ReportWithVerdict(kPass, 9, {kFew})});
-  EXPECT_EQ(outcome.line, "inconclusive: 2 clauses without evidence");
+  EXPECT_EQ(outcome.line, "inconclusive: 2 clauses with too little evidence");
   EXPECT_EQ(outcome.status, 2);
 }
 
@@ -71,8 +71,8 @@ TEST(Outcome, SaysHowManyCasesWereLeftOutOfAllTargets) {
   TargetReport report = ReportWithVerdict(kFail, 9);
   report.cases_left_out = 900;
   EXPECT_EQ(OutcomeOfReports({report, ReportWithVerdict(kPass, 9), report}).line,
-            "does not conform: 1 clause: cmap_set.stores; 1800 cases left out, after others that "
-            "crashed, hung, or cost a new daemon");
+            "does not conform: 1 clause: cmap_set.stores; 1800 cases omitted after too many "
+            "crashes, hangs or daemon restarts");
 }
 
 TEST(Outcome, NeedsEvidenceIfCrashesHaveCutTheCasesShort) {
@@ -86,13 +86,13 @@ TEST(Outcome, NeedsNoEvidenceIfFewCasesWereAskedFor) {
   TargetReport report = ReportWithVerdict(kPass, 1, {kFew});
   report.evidence_owed = false;
   const Outcome outcome = OutcomeOfReports({report}, {.few_cases = 5});
-  EXPECT_EQ(outcome.line, "no difference in 5 cases; 1 clause needs more for evidence");
+  EXPECT_EQ(outcome.line, "no difference in 5 cases; 1 clause needs more evidence");
   EXPECT_EQ(outcome.status, 0);
   const Outcome both =
       OutcomeOfReports({report, report}, {.clause_glob = "cmap_get.*", .few_cases = 1});
   EXPECT_EQ(both.line,
-            "no difference in 1 case of each target; 1 clause needs more for evidence "
-            "(--clause=cmap_get.* --cases=1)");
+            "no difference in 1 case per target; 1 clause needs more evidence (--clause=cmap_get.* "
+            "--cases=1)");
 }
 
 TEST(Outcome, IsInconclusiveOnlyForTargetsThatOweEvidence) {
@@ -100,7 +100,7 @@ TEST(Outcome, IsInconclusiveOnlyForTargetsThatOweEvidence) {
   few.evidence_owed = false;
   const Outcome outcome =
       OutcomeOfReports({few, ReportWithVerdict(kPass, 9, {kFew})}, {.few_cases = 2000});
-  EXPECT_EQ(outcome.line, "inconclusive: 1 clause without evidence");
+  EXPECT_EQ(outcome.line, "inconclusive: 1 clause with too little evidence");
   EXPECT_EQ(outcome.status, 2);
 }
 
@@ -112,32 +112,34 @@ TEST(Outcome, NamesFailuresAlsoIfACheckIsNotComplete) {
             "does not conform: 1 clause: cmap_set.stores; not complete: no space left");
   EXPECT_EQ(failing.status, 1);
   report.results[0].verdict = report.results[0].compatible = kPass;
-  EXPECT_EQ(OutcomeOfReports({report}).line,
-            "not complete: nothing failed in what was run; no space left");
+  EXPECT_EQ(OutcomeOfReports({report}).line, "not complete: no failures so far; no space left");
   EXPECT_EQ(OutcomeOfReports({report}).status, 2);
 }
 
 TEST(Outcome, NeverSaysConformsIfATargetOrACaseDidNotRun) {
   TargetReport report = ReportWithVerdict(kPass, 9);
   const Outcome target = OutcomeOfReports({report}, {.undone = "no daemon"});
-  EXPECT_EQ(target.line, "not complete: nothing failed in what was run; no daemon");
+  EXPECT_EQ(target.line, "not complete: no failures so far; no daemon");
   EXPECT_EQ(target.status, 2);
   report.unprepared = "p/a, case 1: refused";
   const Outcome one_case = OutcomeOfReports({report});
-  EXPECT_TRUE(one_case.line.ends_with("; not prepared: p/a, case 1: refused")) << one_case.line;
+  EXPECT_TRUE(one_case.line.ends_with("; a case could not be prepared: p/a, case 1: refused"))
+      << one_case.line;
   EXPECT_EQ(one_case.status, 2);
 }
 
 TEST(Outcome, CountsClausesThatWereNotAskedFor) {
   const Outcome outcome =
       OutcomeOfReports({ReportWithVerdict(kPass, 9)}, {.clause_glob = "cmap_set.stores"});
-  EXPECT_TRUE(outcome.line.starts_with("conforms in what was asked: 1 of 1 clause judged, "))
+  EXPECT_TRUE(
+      outcome.line.starts_with("conforms in what was asked: 1 of 1 selected clause tested, "))
       << outcome.line;
-  EXPECT_TRUE(outcome.line.ends_with(" left out (--clause=cmap_set.stores)")) << outcome.line;
+  EXPECT_TRUE(outcome.line.ends_with(" untested in total (--clause=cmap_set.stores)"))
+      << outcome.line;
   EXPECT_EQ(outcome.status, 0);
   const Outcome lacking =
       OutcomeOfReports({ReportWithVerdict(kPass, 1, {kFew})}, {.clause_glob = "cmap_get.value"});
-  EXPECT_EQ(lacking.line, "inconclusive: 1 clause without evidence");
+  EXPECT_EQ(lacking.line, "inconclusive: 1 clause with too little evidence");
   EXPECT_EQ(lacking.status, 2) << "the clause that was asked for is what lacks it";
 }
 

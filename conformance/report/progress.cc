@@ -79,7 +79,7 @@ std::string ProgressLine(const ProgressState& state) {
   if (state.done > 0 && seconds > 0) {
     const double rate = static_cast<double>(state.done) / seconds;
     const auto left = static_cast<int64_t>(static_cast<double>(state.total - state.done) / rate);
-    if (rate >= 1) line += ", " + std::to_string(static_cast<int64_t>(rate)) + " a second";
+    if (rate >= 1) line += ", " + std::to_string(static_cast<int64_t>(rate)) + " per second";
     line += ", " + std::to_string(left) + " s left";
   }
   if (state.findings > 0) line += ", " + Count(state.findings, "finding");

@@ -11,10 +11,10 @@ using std::chrono::milliseconds;
 TEST(ProgressLine, HasCasesRateTimeLeftAndFindings) {
   EXPECT_EQ(
       ProgressLine({.done = 1200, .total = 3000, .findings = 2, .passed = milliseconds(2000)}),
-      "1200 of 3000 cases, 600 a second, 3 s left, 2 findings");
+      "1200 of 3000 cases, 600 per second, 3 s left, 2 findings");
   EXPECT_EQ(
       ProgressLine({.done = 1200, .total = 3000, .findings = 1, .passed = milliseconds(2000)}),
-      "1200 of 3000 cases, 600 a second, 3 s left, 1 finding");
+      "1200 of 3000 cases, 600 per second, 3 s left, 1 finding");
 }
 
 TEST(ProgressLine, HasNoRateBelowOne) {

@@ -98,7 +98,7 @@ class Summary {
     for (const TargetReport& report : reports_) cases += report.cases_enumerated;
     if (cases == 0) return;
     out_ +=
-        fmt::format("{} of these cases are enumerated, and are the same at every seed\n", cases);
+        fmt::format("{} of these cases are enumerated, and are the same for every seed\n", cases);
   }
 
   // Only a check that has all its evidence can say that nothing is missing.
@@ -109,9 +109,7 @@ class Summary {
     if (fails_ || !HasRunAllUsualCases() || check_.scope.shard.total > 1 ||
         check_.scope.clause_glob != "*" || reports_.empty() || std::ranges::any_of(reports_, lacks))
       return;
-    out_ +=
-        "not reached: no case can show the clause there, as with advice to programmers; -v says "
-        "why\n";
+    out_ += "\"not reached\" clauses cannot be tested on that target; -v gives the reasons\n";
   }
 
   void WriteShortenedWaits() {
@@ -213,7 +211,7 @@ class Summary {
     for (const TargetReport& report : reports_) {
       for (const SituationSummary& met : report.situations) {
         if (!met.mended) continue;
-        AddIfNew(fmt::format("fixed in this build: known departure {} [{}] no longer shows",
+        AddIfNew(fmt::format("fixed in this build: known departure {} [{}] no longer occurs",
                              met.clause, met.situation),
                  mended);
       }
@@ -258,7 +256,7 @@ class Summary {
       if (!debug.empty() && number == 1) out_ += fmt::format("   debug: {}\n", debug);
       // List the failed calls, because each of them may reveal a separate defect.
       if (cause->failed_calls.size() > 1)
-        out_ += "   calls whose failure does this: " + Few(cause->failed_calls, kAlsoNamed) + "\n";
+        out_ += "   triggered by a failure of: " + Few(cause->failed_calls, kAlsoNamed) + "\n";
       if (!cause->also.empty()) out_ += "   also fails: " + Few(cause->also, kAlsoNamed) + "\n";
     }
   }
@@ -271,17 +269,18 @@ class Summary {
     out_ += "\n";
     if (std::ranges::all_of(reports_, keeps_pages)) {
       out_ +=
-          "It keeps the manual pages, and only differs from corosync where they are silent; "
-          "`compatible: no` in its expectations allows that.\n";
+          "The target conforms to the manual pages, and differs from corosync only in undocumented "
+          "behaviour. To allow this, put `compatible: no` in your expectations file.\n";
     }
-    out_ += "next: fix the first cause, or record what is on purpose, for --expectations: " +
-            check_.identity.command + " --update-expectations=new-expectations.yaml\n";
+    out_ +=
+        "next: fix the first cause, or record intended behaviour in a file for --expectations: " +
+        check_.identity.command + " --update-expectations=new-expectations.yaml\n";
   }
 
   void WriteMissingEvidence() {
     for (const TargetReport& report : reports_) {
       if (report.lacking.empty()) continue;
-      out_ += fmt::format("\n{}: without evidence: {}\n", report.target.name,
+      out_ += fmt::format("\n{}: too little evidence for {}\n", report.target.name,
                           Count(report.lacking.size(), "clause"));
       out_ += ListMissingEvidence(report, "  ", kLackingInSummary, kPartsInSummary);
     }

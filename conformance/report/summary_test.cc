@@ -81,14 +81,15 @@ TEST(Summary, SaysAboveTheTableWhetherAllIsWell) {
     for (size_t row = 0; row < kDispatchRowCount; ++row)
       mode.cells.push_back({std::string(DispatchRowName(row)), kPass, kPass, 1});
   }
-  EXPECT_TRUE(Has(SummaryOf({report}), "\nAll is well in this table.\ncmap_dispatch with"));
+  EXPECT_TRUE(Has(SummaryOf({report}), "\nNo failures in this table.\ncmap_dispatch with"));
   report.dispatch_modes[0].cells[0].verdict = kKnown;
   EXPECT_TRUE(
-      Has(SummaryOf({report}), "\nAll is well in this table; `known` marks recorded defects"));
+      Has(SummaryOf({report}), "\nNo failures in this table; `known` marks recorded defects"));
   report.dispatch_modes[1].cells.erase(report.dispatch_modes[1].cells.begin());
-  EXPECT_TRUE(Has(SummaryOf({report}), "\nNo cell of this table fails, but some lack evidence;"));
+  EXPECT_TRUE(
+      Has(SummaryOf({report}), "\nNo failures in this table, but some cells have no evidence;"));
   report.dispatch_modes[2].cells[0].verdict = kFail;
-  EXPECT_TRUE(Has(SummaryOf({report}), "\nSome cells of this table fail;"));
+  EXPECT_TRUE(Has(SummaryOf({report}), "\nSome cells in this table fail;"));
 }
 
 TEST(Summary, CallsAForgedErrnoByItsName) {
@@ -97,18 +98,18 @@ TEST(Summary, CallsAForgedErrnoByItsName) {
       {.mode = "ONE",
        .cells = {{"signal", kPass, kPass, 3}, {"CS_ERR_INTERRUPT", kPass, kPass, 2, 2}}}};
   EXPECT_TRUE(RowOfTable(SummaryOf({report}), "INTERRUPT").starts_with("INTERRUPT pass* "));
-  EXPECT_TRUE(Has(SummaryOf({report}), "only the forged errno EINTR did"));
+  EXPECT_TRUE(Has(SummaryOf({report}), "only for an injected EINTR"));
   report.dispatch_modes[0].cells[1].forged = 1;
   EXPECT_FALSE(Has(SummaryOf({report}), "forged"));
 }
 
 TEST(Summary, SaysHowManyCasesWereLeftOut) {
   TargetReport report = Named("t, live, shm");
-  EXPECT_FALSE(Has(SummaryOf({report}), "left out"));
+  EXPECT_FALSE(Has(SummaryOf({report}), "omitted"));
   report.cases_left_out = 900;
-  EXPECT_TRUE(Has(SummaryOf({report}),
-                  "\n              900 more cases left out, after others that crashed, hung, or "
-                  "cost a new daemon\n"));
+  EXPECT_TRUE(Has(
+      SummaryOf({report}),
+      "\n              900 more cases omitted after too many crashes, hangs or daemon restarts\n"));
 }
 
 TEST(Summary, NamesFunctionsThatAreNotOffered) {
@@ -146,10 +147,9 @@ TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {
 TEST(Summary, NamesKnownDeparturesThatAreMended) {
   TargetReport report = Named("libcmap, simulated, shm");
   report.situations[1].mended = true;
-  EXPECT_TRUE(Has(
-      SummaryOf({report}),
-      "\nfixed in this build: known departure cmap_dispatch.one [deleted_tracker.only] no longer "
-      "shows\n"));
+  EXPECT_TRUE(Has(SummaryOf({report}),
+                  "\nfixed in this build: known departure cmap_dispatch.one [deleted_tracker.only] "
+                  "no longer occurs\n"));
 }
 
 TEST(Summary, SaysThatADispatchBlocksAfterAReadyPoll) {
@@ -184,9 +184,9 @@ TEST(Summary, NamesSituationsThatNoCaseMet) {
 TEST(Summary, ExcusesUnreachedClausesOnlyIfNoEvidenceIsMissing) {
   TargetReport report = Named("t, simulated, shm");
   report.results = {{.clause = "cmap_get.header"}};
-  EXPECT_TRUE(Has(SummaryOf({report}), "not reached: no case can show"));
+  EXPECT_TRUE(Has(SummaryOf({report}), "clauses cannot be tested on that target"));
   report.lacking = {{"cmap_get.value", 0, {}}};
-  EXPECT_FALSE(Has(SummaryOf({report}), "not reached: no case can show"));
+  EXPECT_FALSE(Has(SummaryOf({report}), "clauses cannot be tested on that target"));
 }
 
 TEST(Summary, IgnoresSituationsThatOnlyDeparturesName) {

@@ -138,12 +138,12 @@ class Table {
     out_ += fmt::format("  service {}, seed {}, {} in {:.1f} s\n", target.service, report_.seed,
                         Count(report_.cases, "case"), seconds);
     if (report_.cases_enumerated > 0) {
-      out_ += fmt::format("  {}, the same at every seed\n",
+      out_ += fmt::format("  {}, the same for every seed\n",
                           Count(report_.cases_enumerated, "enumerated case"));
     }
     if (report_.cases_written > 0)
-      out_ += fmt::format("  {}, the same at every seed\n",
-                          Count(report_.cases_written, "written case"));
+      out_ += fmt::format("  {}, the same for every seed\n",
+                          Count(report_.cases_written, "shipped case"));
     if (report_.cases_steered > 0) {
       out_ += fmt::format("  {}, for clauses that had too little evidence\n",
                           Count(report_.cases_steered, "more case"));
@@ -197,7 +197,7 @@ class Table {
       }
       for (const auto& [verdicts, results] : groups) WriteGroup(row.sum.clause, results);
       if (!groups.empty() && !Passes(row.sum) && !row.also.empty()) {
-        out_ += fmt::format("    also: {}\n", fmt::join(row.also, ", "));
+        out_ += fmt::format("    also applies to: {}\n", fmt::join(row.also, ", "));
       }
     }
   }
@@ -238,7 +238,7 @@ class Table {
     for (const SituationSummary& met : report_.situations) {
       out_ += fmt::format("  {:<{}}  {:>8}  {:>7}{}\n", FitNameIntoColumn(width, name(met)), width,
                           met.cases, met.failing,
-                          met.mended ? "  known departure no longer shows" : "");
+                          met.mended ? "  known departure no longer occurs" : "");
     }
   }
 
@@ -252,9 +252,9 @@ class Table {
 
   void WriteOfferedFunctionCount() {
     if (offered_.empty()) return;
-    out_ +=
-        fmt::format("  {}: {} {} that a function is there\n", ColouredVerdictName(Verdict::kPass),
-                    offered_.size(), offered_.size() == 1 ? "clause says" : "clauses say");
+    out_ += fmt::format("  {}: {} {} only that a function exists\n",
+                        ColouredVerdictName(Verdict::kPass), offered_.size(),
+                        offered_.size() == 1 ? "clause requires" : "clauses require");
   }
 
   // Writes the clauses that were not tested, by reason.
@@ -292,9 +292,9 @@ class Table {
     if (!rows_.empty() || unlisted > 0 || !offered_.empty()) out_ += "\n";
     out_ += fmt::format("  clauses, documented: {}\n", words(documented_));
     out_ += fmt::format("  clauses, compatible: {}{}\n", words(compatible_),
-                        report_.claims_compatibility ? "" : " (not claimed)");
+                        report_.claims_compatibility ? "" : " (not required)");
     if (!report_.lacking.empty()) {
-      out_ += "  without evidence: " + Count(report_.lacking.size(), "clause") + "\n";
+      out_ += "  too little evidence for " + Count(report_.lacking.size(), "clause") + "\n";
       out_ += options_.verbose ? ListMissingEvidence(report_, "    ", SIZE_MAX, 0)
                                : ListMissingEvidence(report_, "    ", kLackingNamed, kPartsNamed);
     }

@@ -18,8 +18,8 @@ TEST(Table, DoesNotBlameTheTargetForFlakyClauses) {
       {Of("c.one", "p/a", kFlaky, kFlaky, "blocked", "x.yaml"), Of("c.two", "p/a", kPass, kPass)});
   EXPECT_TRUE(Has(text, "c.one: flaky\n    p/a\n      blocked\n      plan: x.yaml\n"));
   EXPECT_TRUE(Has(text,
-                  "libcmap, simulated, shm: flaky: 1 clause did not fail again: a defect "
-                  "of cmapsim or of this machine's load, not of the target\n"));
+                  "libcmap, simulated, shm: flaky: 1 clause failed, but passed when rerun; the "
+                  "likely cause is machine load or a bug in cmapsim, not the target\n"));
   EXPECT_FALSE(Has(text, "conforms"));
   // A real failure takes precedence over a flaky clause.
   EXPECT_TRUE(Has(TableOf({Of("c.one", "p/a", kFlaky, kPass), Of("c.two", "p/a", kFail, kPass)}),
@@ -85,7 +85,8 @@ TEST(Table, ListsDerivedClausesBelowTheirBase) {
       TableOf({ResultJudgedAs("c.before", "c.one", kFail), Of("c.one", "p/a", kFail, kFail, "why"),
                Of("c.two", "p/a", kPass, kPass), ResultJudgedAs("c.behind", "c.one", kFail),
                ResultJudgedAs("c.fine", "c.two", kPass)});
-  EXPECT_TRUE(Has(text, "c.one: fail\n    p/a\n      why\n    also: c.before, c.behind\n\n"));
+  EXPECT_TRUE(
+      Has(text, "c.one: fail\n    p/a\n      why\n    also applies to: c.before, c.behind\n\n"));
   EXPECT_FALSE(Has(text, "  c.before ")) << "no row of its own\n" << text;
   EXPECT_FALSE(Has(text, "c.fine"));
   EXPECT_TRUE(Has(text, "clauses, documented: 2 pass, 3 fail\n"));
@@ -108,7 +109,7 @@ TEST(Table, ShowsADerivedClauseAloneIfItsBaseIsMissing) {
 
 TEST(Table, CountsFunctionsThatAreOffered) {
   const std::string text = TableOf({Of("c.one", "", kPass, kPass, "it is there")});
-  EXPECT_TRUE(Has(text, "pass: 1 clause says that a function is there\n"));
+  EXPECT_TRUE(Has(text, "pass: 1 clause requires only that a function exists\n"));
   EXPECT_TRUE(Has(text, "clauses, documented: 1 pass\n"));
 }
 
@@ -134,14 +135,13 @@ TEST(Table, NamesClausesThatLackEvidenceAndSaysSoInTheLastLine) {
   report.lacking[0].parts = {"a", "b", "c", "d", "e"};
   const std::string text = FormatTable({{report}});
   EXPECT_TRUE(Has(text,
-                  "  without evidence: 14 clauses\n"
-                  "    c.0: seen too rarely: a, b, c, d and 1 more\n"
-                  "    c.1: 1 case of 3\n"));
+                  "  too little evidence for 14 clauses\n    c.0: too few cases for: a, b, c, d "
+                  "and 1 more\n    c.1: tested in 1 case, needs 3\n"));
   EXPECT_TRUE(Has(text, "    and 2 more (-v)\n"));
-  EXPECT_TRUE(text.ends_with("\ninconclusive: 14 clauses without evidence\n")) << text;
+  EXPECT_TRUE(text.ends_with("\ninconclusive: 14 clauses with too little evidence\n")) << text;
   const std::string all = FormatTable({{report}}, {.verbose = true});
-  EXPECT_TRUE(Has(all, "    c.0: seen too rarely: a, b, c, d, e\n"));
-  EXPECT_TRUE(Has(all, "    c.13: 1 case of 3\n"));
+  EXPECT_TRUE(Has(all, "    c.0: too few cases for: a, b, c, d, e\n"));
+  EXPECT_TRUE(Has(all, "    c.13: tested in 1 case, needs 3\n"));
 }
 
 TEST(Table, IsPlainTextUnlessAskedForColours) {
@@ -164,7 +164,7 @@ TEST(Table, ShowsErrorCodesInAMatrixAndWhatDepartsInFull) {
                Of("f.errors.CS_ERR_ACCESS", "errors/f/CS_ERR_ACCESS", kFail, kFail, "got CS_OK"),
                Of("g.errors.CS_ERR_ACCESS", "errors/g/CS_ERR_ACCESS", kSkipped, kSkipped,
                   "needs a fault")});
-  EXPECT_TRUE(Has(text, "  f                   witnessed      departs\n"));
+  EXPECT_TRUE(Has(text, "  f                   observed       departs\n"));
   EXPECT_FALSE(Has(text, "  f.errors.CS_ERR_LIBRARY"));
   EXPECT_TRUE(Has(text,
                   "f.errors.CS_ERR_ACCESS: fail\n    errors/f/CS_ERR_ACCESS\n"

@@ -53,7 +53,7 @@ test('the first screen of a phone has what was tested, what was seen, and then t
   const page = await browser.open(address, {width: 390, height: 844});
   assert.match(await page.run(() => document.querySelector('.checks').innerText),
     /libcmap\.so\.4 \d.*sha256 [0-9a-f]{12}.*simulated.*callback_twice\.so/s);
-  assert.match(await page.run(() => document.querySelector('.finding').innerText), /^Called twice for one change.*cmap_track_add\(3\) promises/s);
+  assert.match(await page.run(() => document.querySelector('.finding').innerText), /^Called twice for one change.*cmap_track_add\(3\) requires/s);
   assert.ok(await page.run(() => document.querySelector('.finding').getBoundingClientRect().bottom < innerHeight));
   await page.click('.finding');
   await page.until(isOpen);
@@ -120,7 +120,7 @@ test('by mouse: filter, open a finding, and step', async () => {
   assert.ok(rows > 0 && rows < 40, `${rows} clauses need a look`);
   await page.click('.finding');
   await page.until(isOpen);
-  for (const text of ['cmap_track_add(3), DESCRIPTION', 'See it again', 'cmapsim replay --library=', 'steps:', '#include <corosync/cmap.h>']) {
+  for (const text of ['cmap_track_add(3), DESCRIPTION', 'How to reproduce', 'cmapsim replay --library=', 'steps:', '#include <corosync/cmap.h>']) {
     assert.ok(await page.run((wanted) => document.querySelector('dialog').textContent.includes(wanted), text), `no ${text}`);
   }
   await page.click('[aria-label="Step forwards"]');
@@ -136,7 +136,7 @@ test('a known departure has its reason, its trace and its situations', async () 
   const page = await browser.open(`${address}#cmap_dispatch.one/0`);
   await page.until(isOpen);
   const text = await page.run(() => document.querySelector('dialog').textContent);
-  for (const part of [/Known departure/, /deleted tracker/, /CS_ERR_BAD_HANDLE/, /Not met: \d+/, /one-deleted-tracker|deleted/]) assert.match(text, part);
+  for (const part of [/Known departure/, /deleted tracker/, /CS_ERR_BAD_HANDLE/, /Not reached: \d+/, /one-deleted-tracker|deleted/]) assert.match(text, part);
 });
 
 test('of the situations of a clause those that depart stand first', async () => {

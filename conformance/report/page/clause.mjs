@@ -14,10 +14,10 @@ function verdictLabel(name) {
 function promiseSection(clause) {
   const source = [clause.page, clause.place].filter(Boolean).join(', ');
   return [
-    h('p', {class: 'promise'}, clause.text ?? 'This version of cmapsim does not know the clause.'),
+    h('p', {class: 'promise'}, clause.text ?? 'This version of cmapsim does not know this clause.'),
     h('p', {class: 'muted source'}, source, clause.sentence && [': ', h('q', {}, clause.sentence)]),
-    clause.not_judged && h('p', {}, `No run can show whether it is kept. ${clause.not_judged}`),
-    clause.judged_as && h('p', {}, 'It promises what these promise: ',
+    clause.not_judged && h('p', {}, `This clause cannot be tested. ${clause.not_judged}`),
+    clause.judged_as && h('p', {}, 'Its verdict is derived from: ',
       clause.judged_as.map((id, i) => [i > 0 && ', ', h('a', {href: `#${id}`}, id)])),
   ];
 }
@@ -49,7 +49,7 @@ function situationTable(met, name) {
   const caption = 'Situations reached';
   return h('div', {class: 'scroll', tabindex: 0, role: 'region', 'aria-label': caption}, h('table', {class: 'plain'},
     h('caption', {class: 'unseen'}, caption),
-    h('thead', {}, h('tr', {}, ['met', 'documented', 'compatible', 'cases', 'what came out'].map((title) =>
+    h('thead', {}, h('tr', {}, ['situation', 'documented', 'compatible', 'cases', 'outcomes'].map((title) =>
       h('th', {scope: 'col'}, title)))),
     h('tbody', {}, met.map((one) => h('tr', {},
       h('th', {scope: 'row'}, name(one.id)),
@@ -65,12 +65,12 @@ function situationsSection(clause, cell, sentences) {
   const bare = new Set(met.map((one) => one.id.replace(/\(.*/s, '')));
   const unmet = (clause.situations ?? []).filter((id) => !bare.has(id));
   if (met.length + unmet.length === 0) return null;
-  const name = (id) => (id === 'usual' ? 'as usual' : [sentences[id], h('code', {class: 'muted'}, ` ${id}`)]);
+  const name = (id) => (id === 'usual' ? 'the normal case' : [sentences[id], h('code', {class: 'muted'}, ` ${id}`)]);
   return h('section', {},
     h('h3', {}, 'Situations'),
     met.length > 0 && situationTable(met, name),
     unmet.length > 0 && h('details', {open: unmet.length <= 6},
-      h('summary', {}, `Not met: ${unmet.length}`),
+      h('summary', {}, `Not reached: ${unmet.length}`),
       h('ul', {}, unmet.map((id) => h('li', {}, name(id))))));
 }
 
@@ -83,14 +83,14 @@ function evidenceSections(clause, cell, data) {
     trace && h('section', {},
       h('h3', {}, 'What happens'),
       cell.trace_of !== undefined && h('p', {class: 'muted'},
-        `The trace is of ${columnTitle(data.targets, cell.trace_of)}, with the same library.`),
+        `This trace was recorded on ${columnTitle(data.targets, cell.trace_of)}, with the same library.`),
       sequence(trace, text ?? '', data.operations, `Trace of ${clause.id}`)),
     h('section', {},
-      h('h3', {}, 'See it again'),
+      h('h3', {}, 'How to reproduce'),
       copyable(withPlan(cell.replay, text), 'The command that replays the plan', 'command'),
-      h('p', {class: 'muted'}, text ? 'The command has the plan in it. If your copy of the library is elsewhere, change its path.'
+      h('p', {class: 'muted'}, text ? 'The command includes the plan. If your copy of the library is elsewhere, change its path.'
         : 'The plan is too long for this page.'),
-      program && h('details', {}, h('summary', {}, 'A C program that shows it without cmapsim'),
+      program && h('details', {}, h('summary', {}, 'A C program that reproduces it without cmapsim'),
         copyable(program, 'C program'))),
   ];
 }
@@ -101,7 +101,7 @@ export function fillClause(dialog, data, clause, column, show) {
   const detail = (cell?.seen ?? cell?.detail)?.replace(/ \(known: .*\)$/s, '');
   // If the detail is from another case than the diagram, it follows the diagram, and its title says so.
   const ofPlan = cell && (cell.seen !== undefined || !cell.plan);
-  const seen = detail && h('section', {}, h('h3', {}, ofPlan ? 'What was seen' : 'Seen in another case'),
+  const seen = detail && h('section', {}, h('h3', {}, ofPlan ? 'Observed behaviour' : 'Observed in another case'),
     h('p', {class: 'seen'}, sentence(withoutRuns(detail))));
   dialog.replaceChildren(
     h('header', {},
@@ -120,5 +120,5 @@ export function fillClause(dialog, data, clause, column, show) {
         evidenceSections(clause, cell, data),
         !ofPlan && seen,
         situationsSection(clause, cell, data.situations),
-      ] : h('p', {}, 'The results of this target do not have the clause.')));
+      ] : h('p', {}, 'This target has no result for the clause.')));
 }

@@ -53,12 +53,12 @@ test('the headline says the worst first', () => {
   const ofTargets = (targets) => headline({targets: targets.map((one) => ({files: [], ...one})), programs: []}).text;
   const text = (...statuses) => ofTargets(statuses.map((status, i) => target(`${i}.json`, 'a', {status})));
   assert.equal(text(0), 'The library conforms');
-  assert.equal(ofTargets([target('a', 'a', {files: [{role: 'corosync'}]})]), 'The build of library and daemon conforms');
+  assert.equal(ofTargets([target('a', 'a', {files: [{role: 'corosync'}]})]), 'The corosync build conforms');
   assert.equal(text(0, 0), 'All 2 targets conform');
   assert.equal(text(0, 1, 2), '1 of 3 targets does not conform');
   assert.equal(text(1, 1), 'All 2 targets do not conform');
   const of = (outcome, more) => ofTargets([target('a', 'a', {outcome, ...more})]);
-  assert.equal(of('no difference in 300 cases; 48 clauses need more for evidence'), 'No difference in 300 cases');
+  assert.equal(of('no difference in 300 cases; 48 clauses need more evidence'), 'No difference in 300 cases');
   assert.equal(of('nothing was judged (--clause=cmap_overview.name): it is a title'), 'Nothing was judged');
   assert.equal(of('not complete: 1 clause failed until the check ended: c', {status: 2, causes: [{}]}), 'The library does not conform');
 });

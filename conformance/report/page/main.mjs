@@ -64,7 +64,7 @@ function fillFilters() {
     h('label', {class: 'search'}, 'Search', h('input', {type: 'search', name: 'search', placeholder: 'press /', autocomplete: 'off'})),
     choice('function', 'Function', functions.map(same)),
     choice('mode', 'Dispatch mode', MODES.map(same)),
-    choice('verdict', 'Verdict', [['look', 'needs a look'], ...VERDICT_NAMES.map(same)]),
+    choice('verdict', 'Verdict', [['look', 'needs attention'], ...VERDICT_NAMES.map(same)]),
     ...(data.targets.length > 1 ? [changed()] : []),
     h('button', {type: 'reset', class: 'quiet'}, 'Clear'));
   filters.addEventListener('input', showClauses);

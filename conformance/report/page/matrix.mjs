@@ -21,7 +21,7 @@ function cellButton(clause, column, target, open) {
 function groupsOf(clauses) {
   const groups = new Map();
   for (const clause of clauses) {
-    const page = clause.page || 'Where the pages are silent';
+    const page = clause.page || 'Undocumented behaviour';
     groups.set(page, [...(groups.get(page) ?? []), clause]);
   }
   return groups;

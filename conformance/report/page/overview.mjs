@@ -38,12 +38,12 @@ function checkHeadline(targets) {
   // The targets of one check are one library.
   const isOne = (number) => number === targets.length && !hasSeveralFiles(targets);
   const has = (role) => targets.some((target) => target.files.some((file) => file.role === role));
-  const subject = has('service') ? 'The service' : has('corosync') ? 'The build of library and daemon' : 'The library';
+  const subject = has('service') ? 'The service' : has('corosync') ? 'The corosync build' : 'The library';
   const of = (number) => (isOne(number) ? subject : `${number === targets.length ? 'All' : `${number} of`} ${targets.length} targets`);
   const verb = (number, one, many) => (isOne(number) || number === 1 ? one : many);
   const [, bad, unsure] = STATUS.map((status) => like(status).length);
   if (bad > 0) return {tone: 'bad', text: `${of(bad)} ${verb(bad, 'does not conform', 'do not conform')}`};
-  if (unsure > 0) return {tone: 'unsure', text: `${of(unsure)} ${verb(unsure, 'is', 'are')} not decided`};
+  if (unsure > 0) return {tone: 'unsure', text: `${of(unsure)} ${verb(unsure, 'has', 'have')} no conclusive result`};
   const [little] = like(LITTLE);
   if (little) {
     // "no difference in 300 cases; 48 clauses need more for evidence"
@@ -83,19 +83,19 @@ function card(target, column, targets) {
         h('div', {}, h('dt', {}, 'results'), h('dd', {}, target.file)),
         h('div', {}, h('dt', {}, 'cases'), h('dd', {}, `${target.cases}, seed ${target.seed}`)),
         h('div', {}, h('dt', {}, `cmapsim ${target.cmapsim}`), h('dd', {}, target.kernel)),
-        h('div', {}, h('dt', {}, 'again'), h('dd', {}, h('code', {}, forReader(target.command)))))));
+        h('div', {}, h('dt', {}, 'command'), h('dd', {}, h('code', {}, forReader(target.command)))))));
 }
 
 function withCountOfRest(rows, rest) {
   return rest > 0 ? [...rows, h('li', {class: 'muted'}, `and ${rest} more`)] : rows;
 }
 
-// "cmap_dispatch(3) promises for CS_DISPATCH_ALL: Every callback ..."
+// "cmap_dispatch(3) requires for CS_DISPATCH_ALL: Every callback ..."
 function promiseOf(clause) {
   if (!clause?.text) return null;
   const constant = /\b(CS|CMAP)_[A-Z_0-9]+/.exec(clause.place)?.[0];
-  const who = clause.level === 'undocumented' ? 'Unlike corosync, where no page promises anything'
-    : `${clause.page} promises${constant ? ` for ${constant}` : ''}`;
+  const who = clause.level === 'undocumented' ? 'Undocumented behaviour of corosync'
+    : `${clause.page} requires${constant ? ` for ${constant}` : ''}`;
   return h('span', {}, h('span', {class: 'muted'}, `${who}: `), clause.text);
 }
 
@@ -108,12 +108,12 @@ function causesPanel(data, open) {
       promiseOf(clauses.get(cause.clause)),
       h('small', {class: 'muted'}, [
         cause.clause,
-        `wrong in ${cause.cases} of ${countOf(cause.of, 'case')}`,
-        cause.also.size > 0 && `${cause.also.size} more ${cause.also.size === 1 ? 'clause fails' : 'clauses fail'} by the same cause`,
+        `fails in ${cause.cases} of ${countOf(cause.of, 'case')}`,
+        cause.also.size > 0 && `${cause.also.size} more ${cause.also.size === 1 ? 'clause fails' : 'clauses fail'} for the same reason`,
         cause.columns.length < data.targets.length && cause.columns.map((column) => columnTitle(data.targets, column)).join('; '),
       ].filter(Boolean).join(' · ')))));
   return causes.length > 0 && h('section', {class: 'panel'},
-    h('h2', {}, 'What is wrong'), h('ul', {class: 'findings'}, withCountOfRest(rows, causes.length - MOST_ROWS)));
+    h('h2', {}, 'Failures'), h('ul', {class: 'findings'}, withCountOfRest(rows, causes.length - MOST_ROWS)));
 }
 
 function departuresPanel({departures, clauses, targets}, open) {
@@ -129,7 +129,7 @@ function departuresPanel({departures, clauses, targets}, open) {
     h('h2', {}, 'Known departures'), h('p', {}, `${departures.harm}. `, withOptions(departures.patches)),
     Boolean(departures.note) && h('p', {}, departures.note),
     h('ul', {class: 'findings'}, departures.list.slice(0, MOST_DEPARTURES).map(row)),
-    rest.length > 0 && h('details', {}, h('summary', {}, `${rest.length} more, without the clauses that only repeat these`), h('ul', {class: 'findings'}, rest.map(row))));
+    rest.length > 0 && h('details', {}, h('summary', {}, `${rest.length} more (excluding derived clauses)`), h('ul', {class: 'findings'}, rest.map(row))));
 }
 
 function changesPanel(data, open, showAll) {

@@ -32,12 +32,12 @@ function whereAndWhen(finding) {
 function findingEvidence(finding, operations) {
   return h('div', {class: 'body'},
     finding.known && h('p', {}, `Known: ${finding.known}`),
-    finding.output && h('section', {}, h('h3', {}, 'What it prints'), copyable(finding.output, 'Output diff')),
+    finding.output && h('section', {}, h('h3', {}, 'Program output'), copyable(finding.output, 'Output diff')),
     finding.trace?.length > 0 && h('section', {}, h('h3', {}, 'What happens around the fault'),
       sequence(finding.trace, finding.plan, operations, `Trace of ${finding.id}`)),
-    finding.again && h('section', {}, h('h3', {}, 'See it again'),
+    finding.again && h('section', {}, h('h3', {}, 'How to reproduce'),
       copyable(withPlan(finding.again, finding.plan), 'The command with its plan', 'command')),
-    finding.directory && h('p', {class: 'muted'}, 'Its files: ', breakable(finding.directory)));
+    finding.directory && h('p', {class: 'muted'}, 'Saved in: ', breakable(finding.directory)));
 }
 
 function findingRow(finding, operations) {
@@ -59,12 +59,12 @@ export function programPanel(search, operations) {
       ...search.identity.files.filter((file) => file.role !== 'libcorosync_common').map(fileRow),
       [search.search, `${countOf(search.counts.runs ?? 0, 'run')}${injected}`]]),
     search.trouble && h('p', {}, sentence(search.trouble)),
-    part('What is wrong', freshOf(search)),
+    part('Findings', freshOf(search)),
     part('Known findings', search.findings.filter((finding) => finding.known)),
     search.of_libraries.length > 0 && h('details', {},
-      h('summary', {}, `Defects of libcmap and libqb, which do not count: ${search.of_libraries.length}`),
+      h('summary', {}, `Defects in libcmap or libqb (not counted as findings): ${search.of_libraries.length}`),
       h('ul', {}, search.of_libraries.map((one) => h('li', {}, h('p', {}, one.reason), h('small', {class: 'muted'}, whereAndWhen(one)))))),
-    h('details', {}, h('summary', {}, 'Search again'),
+    h('details', {}, h('summary', {}, 'Repeat the search'),
       search.notes.map((note) => h('p', {class: 'muted'}, sentence(note))),
-      copyable(forReader(search.identity.command), 'The command of the search', 'command')));
+      copyable(forReader(search.identity.command), 'The command that repeats the search', 'command')));
 }

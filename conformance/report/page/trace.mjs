@@ -70,7 +70,7 @@ function eventOfOthers(event, steps, operations, actors) {
   const step = steps[event.step]?.op === event.word ? steps[event.step] : {};
   const what = step.action ?? step.signal ?? [step.key, step.value].filter(Boolean).join(' = ');
   const common = {label: event.word, rest: [what, event.rest].filter(Boolean).join(', ')};
-  if (operations[event.word] === 'client') return {...common, kind: 'signal', from: 0, to: 0, who: 'somebody'};
+  if (operations[event.word] === 'client') return {...common, kind: 'signal', from: 0, to: 0, who: 'another process'};
   if (operations[event.word] === 'service' || step.by === 'service') {
     return {...common, kind: 'own', from: SERVICE, to: SERVICE, who: 'the service'};
   }
@@ -115,7 +115,7 @@ function sentenceOf(event) {
     case 'return':
     case 'error': return `${event.call ?? 'the call'} of ${event.who} returns ${event.label}${rest}`;
     case 'callback': return `a callback of ${event.who} runs${rest}`;
-    case 'signal': return event.label === 'signal' ? `a signal comes${rest}` : `${event.label}${rest}`;
+    case 'signal': return event.label === 'signal' ? `a signal arrives${rest}` : `${event.label}${rest}`;
     case 'fault': return `a fault is injected: ${event.label}${rest}`;
     case 'ending': return `the run ends: ${event.label}${rest}`;
     default: return event.who === `the ${event.label}` ? `${event.who}${rest}` : `${event.who}: ${event.label}${rest}`;

@@ -4,14 +4,14 @@ import {hasSeveralFiles} from './names.mjs';
 
 // The worst first.
 const VERDICTS = {
-  'fail': {sign: '✗', tone: 'bad', means: 'The target breaks the promise.'},
-  'unexpected pass': {sign: '!', tone: 'bad', means: 'A known departure no longer shows.'},
-  'flaky': {sign: '?', tone: 'unsure', means: 'Seen once and not again. The target is not blamed.'},
-  'expected fail': {sign: '≈', tone: 'known', means: 'A known departure: corosync breaks this promise too.'},
-  'pass': {sign: '✓', tone: 'good', means: 'The target keeps the promise.'},
-  'inconclusive': {sign: '~', tone: 'unsure', means: 'No case decided it.'},
-  'not reached': {sign: '·', tone: 'none', means: 'No case reached it.'},
-  'skipped': {sign: '–', tone: 'none', means: 'Something was missing, or no run can show it.'},
+  'fail': {sign: '✗', tone: 'bad', means: 'The target violates the clause.'},
+  'unexpected pass': {sign: '!', tone: 'bad', means: 'A known departure no longer occurs.'},
+  'flaky': {sign: '?', tone: 'unsure', means: 'A failure could not be reproduced, and does not count against the target.'},
+  'expected fail': {sign: '≈', tone: 'known', means: 'The target violates the clause only in known, recorded ways.'},
+  'pass': {sign: '✓', tone: 'good', means: 'The target satisfies the clause.'},
+  'inconclusive': {sign: '~', tone: 'unsure', means: 'No case had a conclusive result.'},
+  'not reached': {sign: '·', tone: 'none', means: 'No case tested the clause.'},
+  'skipped': {sign: '–', tone: 'none', means: 'A prerequisite was missing, or the clause cannot be tested.'},
 };
 
 export const VERDICT_NAMES = Object.keys(VERDICTS);

@@ -152,7 +152,7 @@ class JsonReader {
       Expect(json.is_number_integer(), "a number");
       json.get_to(value);
     } else if constexpr (std::is_same_v<T, std::string>) {
-      Expect(json.is_string(), "a text");
+      Expect(json.is_string(), "a string");
       json.get_to(value);
     } else if constexpr (std::is_same_v<T, OrNull>) {
       if (!json.is_null()) Read(json, value.text);
@@ -163,7 +163,7 @@ class JsonReader {
         value.value = one;
         if (value.name(one) == word) return;
       }
-      throw WrongJson(word.append(" is no ").append(value.what));
+      throw WrongJson(word.append(" is not a valid ").append(value.what));
     } else if constexpr (std::is_same_v<T, NamedCounts>) {
       Expect(json.is_object(), "an object");
       for (const auto& [name, count] : json.items()) {

@@ -104,8 +104,8 @@ std::string DescribePatches(std::span<const KnownDeparture> departures) {
     if (!one.is_derived && !one.patches.empty()) AddListed(clauses, one.clause);
   }
   if (clauses.empty()) return clauses;
-  return "There are patches for departures from " + clauses +
-         ". To get them, run this in cmapsim's source: tools/dev/corrections --only-patches "
+  return "Patches exist for known departures in " + clauses +
+         ". To get them, run this in cmapsim's source tree: tools/dev/corrections --only-patches "
          "--patches=DIR";
 }
 

@@ -18,9 +18,10 @@ inline namespace report {
 
 // For a library of which BlocksAfterReadyPoll (situations_met.h) is true.
 inline constexpr std::string_view kNoteOnBlockingDispatch =
-    "Unlike corosync's, this CS_DISPATCH_ONE skips the events of deleted trackers, and then blocks "
-    "although poll said ready. That breaks cmap_fd_get(3), and is accepted because returning would "
-    "break cmap_dispatch(3). An event loop must use CS_DISPATCH_ONE_NONBLOCKING.";
+    "Unlike corosync, this library skips the events of deleted trackers in CS_DISPATCH_ONE, and "
+    "then blocks although poll reported the descriptor as ready. This violates cmap_fd_get(3), but "
+    "is accepted because returning would violate cmap_dispatch(3). An event loop must use "
+    "CS_DISPATCH_ONE_NONBLOCKING.";
 
 enum class Harm : uint8_t { kCrash, kHang, kLostEvent, kOther };  // the worst first
 

@@ -37,7 +37,7 @@ TEST(KnownDepartures, AreRankedByTheWorstOutcomeOnAnyTarget) {
   EXPECT_EQ(departures[1].harm, Harm::kHang);
   EXPECT_EQ(departures[2].harm, Harm::kOther);
   EXPECT_TRUE(Has(DescribeHarm(departures), "1 with a crash, 2 with a hang, 0 with a lost event"));
-  EXPECT_TRUE(Has(DescribePatches(departures), "from cmap_get.returns. "));
+  EXPECT_TRUE(Has(DescribePatches(departures), "in cmap_get.returns. "));
   EXPECT_EQ(DescribePatches(KnownDeparturesOf(std::vector{&shm})), "");
 }
 

@@ -219,14 +219,15 @@ class Updating {
                               : EndOfField(line);
       const size_t dash = lines_[line].find_first_not_of(' ');
       if (next <= line || lines_[line][dash] != '-') {
-        return Error("line " + std::to_string(line + 1) +
-                     " of the old file has more than an expectation; expected each to "
-                     "begin a line with a dash");
+        return Error(
+            "line " + std::to_string(line + 1) +
+            " of the old file cannot be updated; start each expectation on a new line with a dash");
       }
       indent_ = lines_[line].substr(0, dash);
       if (!Update(old_.list()[i], line, next)) {
         return Error("line " + std::to_string(line + 1) +
-                     " of the old file: expected accept as a list: [\"CS_OK\"]");
+                     " of the old file cannot be updated; write `accept` as a list in brackets, "
+                     "such as [\"CS_OK\"]");
       }
     }
     for (const auto& [place, shown] : shown_) {
@@ -248,7 +249,9 @@ class Updating {
     if (lacks && !std::ranges::is_permutation(*lacks, old_.lacks)) WriteLacksField(*lacks);
     for (const std::string& line : lines_) update_.text += line;
     auto again = LoadExpectations(update_.text, "the new file");
-    if (!again) return Error("expected an old file with one field on each line: " + again.error());
+    if (!again)
+      return Error("cannot update the old file; write each of its fields on a separate line: " +
+                   again.error());
     update_.expectations = std::move(*again);
     return std::move(update_);
   }
@@ -279,7 +282,7 @@ class Updating {
       for (size_t i = line; i < next && IsNeitherBlankNorComment(lines_[i]); ++i) lines_[i].clear();
       --left_;
       update_.changes.push_back("dropped: " + place + FormatYamlList(e.accept) +
-                                " no longer shows");
+                                " no longer occurs");
       return true;
     }
     const SeenOutcomes shown = std::move(at->second);
@@ -289,8 +292,9 @@ class Updating {
       if (!e.Accepts(outcome)) {
         more.push_back(outcome);
       } else {
-        update_.changes.push_back("left as it is: " + place + FormatYamlList({outcome}) +
-                                  " shows again, and fails: it was marked as fixed");
+        update_.changes.push_back(
+            "unchanged: " + place + FormatYamlList({outcome}) +
+            " still fails the check, because it is marked as fixed in this version");
       }
     }
     if (more.empty()) return true;
@@ -301,7 +305,7 @@ class Updating {
     const std::string list = FormatYamlList(more);
     entry.insert(end, ", " + list.substr(1, list.size() - 2));
     lines_[line] = std::move(entry);
-    update_.changes.push_back("accepted as well: " + place + list);
+    update_.changes.push_back("now also accepted: " + place + list);
     return true;
   }
 

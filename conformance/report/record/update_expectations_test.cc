@@ -120,7 +120,7 @@ TEST(UpdateExpectationsTest, DropsEntriesThatNoLongerShow) {
   const auto kept = SituationWithOutcome("cmap_dispatch.all", "CS_OK", Verdict::kUnexpectedPass);
   EXPECT_EQ(UpdatedExpectationsText(std::string(kHead) + kAll + kOne, {kept}, &said),
             std::string(kHead) + "  # why\n" + kOne);
-  EXPECT_EQ(said, "dropped: cmap_dispatch.all: [\"waited\"] no longer shows\n");
+  EXPECT_EQ(said, "dropped: cmap_dispatch.all: [\"waited\"] no longer occurs\n");
   EXPECT_EQ(UpdatedExpectationsText(std::string(kHead) + kAll, {kept}),
             "# mine\ntarget: mine\nexpectations: []\n  # why\n");
 }
@@ -148,7 +148,7 @@ TEST(UpdateExpectationsTest, AcceptsAnotherOutcomeAndSaysSo) {
             std::string(kHead) +
                 "  - {clause: cmap_dispatch.one, accept: [\"a, ]b\", \"blocked\"], "
                 "reason: b, evidence: c}\n");
-  EXPECT_EQ(said, "accepted as well: cmap_dispatch.one: [\"blocked\"]\n");
+  EXPECT_EQ(said, "now also accepted: cmap_dispatch.one: [\"blocked\"]\n");
 }
 
 TEST(UpdateExpectationsTest, AMendedDepartureIsNotExcusedAgain) {
@@ -158,8 +158,8 @@ TEST(UpdateExpectationsTest, AMendedDepartureIsNotExcusedAgain) {
                 text, {SituationWithOutcome("cmap_dispatch.all", "waited", kFail)}, &said),
             text);
   EXPECT_EQ(said,
-            "left as it is: cmap_dispatch.all: [\"waited\"] shows again, and fails: it was marked "
-            "as fixed\n");
+            "unchanged: cmap_dispatch.all: [\"waited\"] still fails the check, because it is "
+            "marked as fixed in this version\n");
 }
 
 }  // namespace

@@ -71,7 +71,7 @@ std::string WhyIncomplete(const Gathered& set, const std::vector<Gathered>& all,
       continue;
     }
     AddListed(why,
-              fmt::format("{} is a foreign shard: {}", other.first->path,
+              fmt::format("{} is a shard of a different search: {}", other.first->path,
                           DescribeIdentityDifference(*other.first->identity, *set.first->identity)),
               "; ");
   }
@@ -82,10 +82,12 @@ std::string WhyIncomplete(const Gathered& set, const std::vector<Gathered>& all,
 
 std::string DescribeIdentityDifference(const Identity& shard, const Identity& other) {
   if (shard.shard.search != other.shard.search)
-    return fmt::format("its search is `{}`, not `{}`", shard.shard.search, other.shard.search);
+    return fmt::format("it was run as `{}` instead of `{}`", shard.shard.search,
+                       other.shard.search);
   if (shard.shard.count != other.shard.count)
-    return fmt::format("it is one of {}, not of {}", shard.shard.count, other.shard.count);
-  if (shard.version != other.version || shard.commit != other.commit) return "its cmapsim differs";
+    return fmt::format("its shard count is {} instead of {}", shard.shard.count, other.shard.count);
+  if (shard.version != other.version || shard.commit != other.commit)
+    return "it was written by a different version of cmapsim";
   const auto own = HashesOf(shard);
   const auto others = HashesOf(other);
   std::vector<std::pair<std::string, std::string>> different;
@@ -105,8 +107,8 @@ std::vector<ShardSet> GroupIntoShardSets(const std::vector<GivenResult>& results
     if (set == all.end()) set = all.insert(set, {&result});
     const auto [at, is_new] = set->by_index.try_emplace(shard.index, i);
     if (is_new) continue;
-    AddIfNew(fmt::format("shard {} of {} is repeated in {}, and counts once", shard.index,
-                         shard.count, result.path),
+    AddIfNew(fmt::format("shard {} of {} is duplicated in {}, and is counted only once",
+                         shard.index, shard.count, result.path),
              set->repeated);
     if (RankOfRepeatedShard(result) > RankOfRepeatedShard(results[at->second])) at->second = i;
   }

@@ -46,8 +46,8 @@ version() {
   echo "--expectations=$work/$1.yaml"
 }
 check 1 'fixed in 2.6.0' "$wrong" "$(version 2.6.0)"
-check 1 'the expectation no longer holds' "$right" "$(version 2.2.0)"
-check 0 'known departure no longer shows' "$right" "$(version 2.5.0)" -v
+check 1 'the expectation is out of date' "$right" "$(version 2.2.0)"
+check 0 'known departure no longer occurs' "$right" "$(version 2.5.0)" -v
 test_case 'departures that no longer show are dropped, and the rest stays'
 check 1 'dropped: cmap_dec.decreases: ' "$right" "$(version 2.2.0)" --update-expectations="$work/dropped.yaml"
 diff <(sed 's/^target: mine/&\nversion: 2.2.0/' "$old") "$work/dropped.yaml" || fail 'more was dropped'

@@ -69,7 +69,7 @@ says 'cmap_dec crashes with SIGSEGV'
 # A wrong code is shown with the right one.
 plant 'void *volatile block = malloc(8); if (!block) return CS_ERR_BUSY; free(block)'
 call 1 "${adjusting[@]}"
-says 'the fault also allows CS_ERR_NO_MEMORY'
+says 'also acceptable after this fault: CS_ERR_NO_MEMORY'
 
 # Crashes at one place are one cause.
 build <<'END'

@@ -27,7 +27,7 @@ test_case 'a case that cannot be prepared is left out, and the check goes on'
 check 1 refuses_set cmap_set.returns 20
 prints 'does not conform: 1 clause: cmap_set.returns'
 check 2 refuses_set cmap_delete.read_only 1
-prints 'not prepared: '
+prints 'a case could not be prepared: '
 # The keys of a case are deleted by an iteration.
 check 1 endless_iteration cmap_iter_next.next 3
 
