@@ -95,7 +95,7 @@ bool PipedDriver::ReadLine() {
       if (!line_.empty()) return true;
       continue;
     }
-    if (read_.size() > kLongestLine) Refuse("the driver sent a line longer than 4 MiB");
+    if (read_.size() > kLongestLine) Refuse("the driver wrote a line longer than 4 MiB");
     AwaitLine();
     std::array<char, 65536> block;
     const ssize_t n = read(from_, block.data(), block.size());
