@@ -7,6 +7,12 @@
 // codes, the functions, and the failures by cause (conformance/search/tally/causes.h). The last
 // line sums up the check (outcome.h). It has at most 40 lines unless something fails.
 // FormatTable shows every clause.
+//
+// A crash among the first five causes is shown with its stack, without the frames of the language
+// runtime. Only a sanitizer's stack is available for a driver, in real time, or for a library that
+// needs a world with the simulated service. With a real service, a failure also shows the daemon's
+// warnings and errors. Failures are still shrunk and explained after --for has expired; after
+// Ctrl-C, explaining them may take at most four seconds.
 #pragma once
 
 #include <string>

@@ -5,6 +5,10 @@
 // A check of selected clauses must find each failure of them that a full check finds. So it runs
 // each case of the full check that can break one of them, and further cases of the properties that
 // are written for them.
+//
+// Evidence is required only from those properties. A driver's share of the shipped plans is chosen
+// by name, so that a selection and the full check use the same subset. Cases that would have been
+// enumerated from an omitted plan are omitted too.
 #pragma once
 
 #include <string>

@@ -1,5 +1,6 @@
-# Error codes that a page names, but that its function can never return, each with the reason. All other codes have
-# a plan in fixtures/plans/errors, named <function>.<code>.yaml. The plan's first line says what causes the code.
+# Error codes that a page names, but that its function can never return, each with the reason. All
+# other codes have a plan in fixtures/plans/errors, named <function>.<code>.yaml. The plan's first
+# line says what causes the code.
 #
 # A clause belongs to the first entry that matches. If the clause has a plan, no entry applies.
 not_reached:

@@ -7,6 +7,10 @@
 // The update keeps comments, entries that are still true, and entries that no case tested. It drops
 // departures that no longer show, and adds new ones with their evidence. Failures that need a
 // fault get one entry for each kind of fault and effect, which names what was seen.
+// Existing entries that describe faults are always kept.
+//
+// The same check can still fail with the new file: if cases were omitted after crashes, if a clause
+// has too little evidence, or if a departure occurs in a version that `mended` declares fixed.
 #pragma once
 
 #include <string>

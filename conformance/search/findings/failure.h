@@ -10,6 +10,9 @@
 //       ^ the run ended in dec: crash SIGABRT; expected the call to return
 //     last output:
 //       cmap.c:12: adjust: Assertion `step > 0' failed.
+//
+// `replay` prints it on standard error, for the clause for which the plan was saved, or otherwise
+// for the first failure that corosync's library does not have.
 #pragma once
 
 #include <string>

@@ -17,7 +17,8 @@ inline namespace search {
 [[nodiscard]] Judgement JudgementOf(const WrittenCase& written,
                                     const ObservationJudge& observation_judge);
 
-// Tells whether CS_DISPATCH_ONE has blocked after a poll found the descriptor ready.
+// Tells whether CS_DISPATCH_ONE has blocked after a poll found the descriptor ready. Such a build
+// skips the events of deleted trackers, which is not reported as a fix of corosync's departure.
 [[nodiscard]] bool BlocksAfterReadyPoll(const std::vector<SituationSummary>& situations);
 
 // Returns a summary of each situation in which a clause was judged, sorted by clause in the

@@ -4,6 +4,13 @@
 //
 // docs/guides/porting.md describes drivers. A preloaded library turns the driver's process into the
 // worker (sim/preload/driver/driver_process.cc).
+//
+// corosync's cmap_get copies the whole value into a zero-length buffer, which can corrupt a
+// driver's heap. If the value is longer than 16 bytes, and the driver exits, hangs or exceeds a
+// limit in that call, the judge counts this as corosync's known crash.
+//
+// Against a real corosync a driver runs in real time, which needs namespaces. Without them that
+// target is skipped, unless the user has specified the daemon.
 #pragma once
 
 #include <memory>

@@ -8,6 +8,15 @@
 // It runs in a world, or on the machine's clock. The plan's faults are injected too; a shim in the
 // daemon carries out those of the service. In real time, long delays of faults are errors
 // (live_faults.h).
+//
+// In a world, the trace timestamps a service fault or another client's call when the test client
+// next runs, which may be later than the event. Without namespaces, a library or service that uses
+// System V IPC or message queues ends the check with status 2. In real time, the Linux scheduler
+// decides whether another client's call happens before or after the test client's next call.
+//
+// The client pauses before each dispatch and poll (docs/reference/check.md, Designs) for every
+// --service-command. For a corosync other than the installed one, it pauses in real time, or if
+// SendsEventsLate.
 #pragma once
 
 #include <memory>

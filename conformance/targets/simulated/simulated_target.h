@@ -5,6 +5,22 @@
 //
 // A plan in which the library needs more than the virtual host has is run again in a world
 // (sim/host/machine/virtual_host.h). Each plan decides that for itself.
+//
+// A raw system call on simulated resources, such as poll, needs a world too. Before Linux 5.11,
+// only raw calls through syscall(2) are detected. If a file of the library refers to
+// __vdso_clock_gettime, all plans run in a world, because the library could read the clock without
+// a call that can be intercepted.
+//
+// Rare limits of the virtual host, besides those in docs/reference/check.md:
+// - If the library truncates a mapped file in /dev/shm, the next access raises SIGSEGV (SIGBUS on
+//   Linux) or kills the simulated service.
+// - If it passes memory that it has never written to a real system call other than read, the call
+//   can fail with EFAULT.
+// - Its files are closed between cases.
+// - A race in an inlined copy is not detected, because only a call of memcpy switches threads.
+// - ASan checks its stack, globals and heap, including accesses by libqb and by functions such as
+//   memcpy. clang links no sanitizer runtime into a library, so that of the installed clang is
+//   loaded.
 #pragma once
 
 #include <functional>
