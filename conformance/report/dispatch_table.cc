@@ -169,7 +169,7 @@ std::string FormatLegend(std::span<const ServiceCells> services, std::span<const
     AddListed(words, "known: a known departure", "; ");
   }
   if (any({}, &AreAllCasesForged))
-    AddListed(words, "*: seen only with an errno that cannot really occur there", "; ");
+    AddListed(words, "*: only for an injected errno that cannot occur there", "; ");
   if (counted && any({}, [](const auto& cell) { return cell.unknown > 0; })) {
     AddListed(words, "?: cases with an unknown result", "; ");
   }
@@ -179,10 +179,9 @@ std::string FormatLegend(std::span<const ServiceCells> services, std::span<const
   const bool by_signal =
       any(kInterruptCode, [](const auto& cell) { return cell.cases > cell.forged; });
   if (rows.size() == kDispatchRowCount && any("signal", has_cases) && !by_signal) {
-    words +=
-        any(kInterruptCode, has_cases)
-            ? "CS_ERR_INTERRUPT was returned only for an injected EINTR, never for a real signal.\n"
-            : "CS_ERR_INTERRUPT was never returned for a real signal.\n";
+    words += any(kInterruptCode, has_cases)
+                 ? "CS_ERR_INTERRUPT was returned only for an injected EINTR, never for a signal.\n"
+                 : "CS_ERR_INTERRUPT was never returned for a real signal.\n";
   }
   return words;
 }
