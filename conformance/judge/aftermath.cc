@@ -297,7 +297,7 @@ void RestateAsEffectOf(const FailedCall& failed, std::string outcome, Observatio
   seen.suspects = {failed.Effect(outcome)};
   seen.detail = seen.suspects[0].is_in_call
                     ? departure
-                    : "then " + std::string(seen.clause) + " broke: " + departure;
+                    : "then " + std::string(seen.clause) + " was violated: " + departure;
   seen.adds_to_outcome = false;
   seen.clause = failed.Clause();
   seen.situation = failed.SituationOfFailure();

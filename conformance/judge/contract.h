@@ -74,7 +74,7 @@ struct Hits {
 void NoteWhetherSlow(const Step& step, bool was_slow, Nanos waited_ns, Hits& hits);
 
 inline constexpr std::string_view kRetriesForEver =
-    "the fault comes again and again, and a library may retry";
+    "the fault repeats, and a library is allowed to keep retrying";
 
 // Whether an injected fault explains a call's error, and what the call may then have done.
 enum class Excuse : uint8_t {

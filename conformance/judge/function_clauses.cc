@@ -85,10 +85,11 @@ void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse
   const std::string_view returns = FunctionClauses(call.step->op).returns;
   const bool dispatches = call.step->op == Op::kDispatch;
   if (excuse == Excuse::kOpenCode) {
-    return said.LeavesOpen(returns, call.result,
-                           call.interrupts
-                               ? "no page says that a signal handler may call the library"
-                               : "no page names a code for an errno that the call cannot have");
+    return said.LeavesOpen(
+        returns, call.result,
+        call.interrupts
+            ? "the manual pages do not say that a signal handler may call the library"
+            : "the manual pages specify no error code for an errno that the call cannot return");
   }
   if (dispatches) {
     const Clause* const listed =

@@ -65,7 +65,7 @@ void JudgeOnlyBreakdown(RunState& state, const History& history, size_t from) {
     state.observations.Add(
         {ClauseOf(*injected), SituationId::kFaultInCall, std::string(event.word),
          Conformity::kUnknown, injected->id,
-         "no page says what follows from this fault, or from a step of this plan"});
+         "the manual pages do not specify the effect of this fault, or of a step in this plan"});
   }
   const EndingKind kind = history.ending.value_or(EndingKind::kFinished);
   if (kind != EndingKind::kCrash && kind != EndingKind::kExit && kind != EndingKind::kHang) return;
@@ -83,7 +83,7 @@ std::vector<Observation> JudgeRemainingLines(RunState& state, History& history, 
   if (!OrderCanBeSearched(state)) {
     JudgeOnlyBreakdown(state, history, from);
   } else if (!history.ending || std::ranges::any_of(history.moments, misfits)) {
-    return BlameHarnessForTrace(-1, "its calls and returns do not fit together");
+    return BlameHarnessForTrace(-1, "the calls and returns in the trace do not match");
   } else {
     JudgeHistory(state.observations, history, static_cast<int32_t>(from), state.options.live);
   }
@@ -111,7 +111,7 @@ void JudgeChangedArguments(const History& history, std::vector<Observation>& obs
            .outcome = "changed during the callback",
            .conformity = Conformity::kDeparts,
            .step = history.operations[moment.operation].step->id,
-           .detail = "at its end the callback read other bytes than at its beginning",
+           .detail = "the callback read different bytes at its end than at its start",
            .adds_to_outcome = true,
            .aspect = ObservationTopic::kCallback,
            .operation = static_cast<int32_t>(moment.operation.number())});
@@ -123,14 +123,15 @@ void JudgeChangedArguments(const History& history, std::vector<Observation>& obs
 std::optional<Observation> JudgeStrayCallback(const History& history) {
   const auto stray = std::ranges::find(history.moments, Moment::Kind::kMisfit, &Moment::kind);
   if (stray == history.moments.end() || !stray->is_stray_callback) return std::nullopt;
-  return Observation{
-      .clause = id::cmap_dispatch_dispatches,
-      .situation = {},
-      .outcome = "a callback on another thread",
-      .conformity = Conformity::kDeparts,
-      .step = stray->event->step,
-      .detail = "a callback ran on another thread; expected it on the one that calls cmap_dispatch",
-      .aspect = ObservationTopic::kCallback};
+  return Observation{.clause = id::cmap_dispatch_dispatches,
+                     .situation = {},
+                     .outcome = "a callback on another thread",
+                     .conformity = Conformity::kDeparts,
+                     .step = stray->event->step,
+                     .detail =
+                         "a callback ran on another thread; expected it to run on the thread that "
+                         "called cmap_dispatch",
+                     .aspect = ObservationTopic::kCallback};
 }
 
 // Judges the run once, with the assumptions of the state.
@@ -147,8 +148,9 @@ std::vector<Observation> JudgeOnce(RunState& state, History& history, std::strin
     if (const TraceEvent& event = *moment.event; !walk.Next(moment)) {
       return BlameHarnessForTrace(
           event.step,
-          fmt::format("line {} of the API level: {} {} {} does not follow from the lines before it",
-                      lines, event.mark, event.step, event.word));
+          fmt::format(
+              "line {} of the API-level trace ({} {} {}) is inconsistent with the lines before it",
+              lines, event.mark, event.step, event.word));
     }
     // Stop here: the judge has lost track of the run, so it cannot judge later lines.
     if (state.derailed) return state.observations.Take();
@@ -198,7 +200,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
                                const JudgeOptions& options) {
   constexpr int kMostWalks = 128;
   const auto events = ParseTrace(trace);
-  if (!events) return BlameHarnessForTrace(-1, "a line is not a trace line");
+  if (!events) return BlameHarnessForTrace(-1, "the trace has a malformed line");
   const Expectations& known = options.known != nullptr ? *options.known : CorosyncExpectations();
   const PlanSteps steps(plan);
   Assumptions assumed;
@@ -239,8 +241,8 @@ Observation JudgeLostService(const Plan& plan, std::string_view how) {
           fmt::format("{}{}", kServiceEnded.substr(1), how),
           Conformity::kDeparts,
           found ? last->id : -1,
-          "the service broke down directly before or after the plan's steps, while another client "
-          "set or restored the keys",
+          "the service failed just before or after the plan's steps, while another client was "
+          "setting or restoring the keys",
           /*adds_to_outcome=*/true};
 }
 

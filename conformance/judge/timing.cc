@@ -179,7 +179,7 @@ std::optional<Observation> JudgeTime(const History& history, const Operation& ca
     if (const std::string_view dead = FunctionClauses(step.op).dead; !dead.empty())
       seen.clause = dead;
     seen.detail =
-        fmt::format("the call went on for {} after the service had died; expected at most {}",
+        fmt::format("the call continued for {} after the service died; expected at most {}",
                     FormatDuration(timer.after_death_ns()), FormatDuration(kLongestCall));
     // If another thread dispatches on the same connection, use the situation and the outcome of a
     // dispatch that never notices the service's death, so that one expectation covers both.
@@ -195,7 +195,7 @@ std::optional<Observation> JudgeTime(const History& history, const Operation& ca
   }
   if (!MustReturnPromptly(call) || timer.unhindered_ns() <= kLongestCall) return std::nullopt;
   if (AsksService(step.op) && MayLackReply(history, call, live)) return std::nullopt;
-  seen.detail = fmt::format("the call took {} in which no fault held it up; expected at most {}",
+  seen.detail = fmt::format("the call took {}, not counting injected delays; expected at most {}",
                             FormatDuration(timer.unhindered_ns()), FormatDuration(kLongestCall));
   return seen;
 }

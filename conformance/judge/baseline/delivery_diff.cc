@@ -41,7 +41,7 @@ struct KeyHistory {
 };
 
 std::string NameOf(const Step& tracker) {
-  return "the tracker of step " + std::to_string(tracker.id);
+  return "the tracker added in step " + std::to_string(tracker.id);
 }
 
 std::string TextOf(const Told& told, std::string_view key) {
@@ -248,7 +248,7 @@ class Comparison {
       if (change->second.end < last_begin) {
         wrong_.push_back({"events disordered", NameOf(tracker) + " was notified of the value " +
                                                    change->first.second + " of " +
-                                                   change->first.first + " after a later one"});
+                                                   change->first.first + " after a newer value"});
       }
       last_begin = std::max(last_begin, change->second.begin);
     }
@@ -311,7 +311,7 @@ class Comparison {
     }
     if (lost.empty() && more.empty()) {
       wrong_.push_back({"events disordered", NameOf(tracker) + " was notified of the changes of " +
-                                                 std::string(key) + " in another order"});
+                                                 std::string(key) + " in a different order"});
     }
   }
 

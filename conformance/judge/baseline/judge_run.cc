@@ -136,7 +136,7 @@ class RunJudging {
       case EndingKind::kLivelock:
         return Add("spins", open_, detail);
       case EndingKind::kHang:
-        return Add("hang", open_, "computes without an interposed call");
+        return Add("hang", open_, "keeps running without making an interposed call");
       case EndingKind::kCrash:
       case EndingKind::kExit:
         return Add(std::string(EndingName(run_.ending)), open_, detail);
@@ -171,7 +171,7 @@ class RunJudging {
   void CheckKeyAndValue(std::string_view key, std::string_view value, const Step* call) {
     const auto known = judge_.values_.find(key);
     if (known == judge_.values_.end()) {
-      return Add("wrong value", FunctionOf(call), "the key " + std::string(key));
+      return Add("wrong value", FunctionOf(call), "unexpected key " + std::string(key));
     }
     if (value.empty() || value.starts_with("unset") || judge_.counters_.count(key) != 0) return;
     if (known->second.count(std::string(value)) != 0) return;
@@ -181,7 +181,7 @@ class RunJudging {
   void CheckSize(std::string_view key, const TraceEvent& event, const Step* call) {
     const auto known = judge_.sizes_.find(key);
     if (known == judge_.sizes_.end()) {
-      return Add("wrong value", FunctionOf(call), "the key " + std::string(key));
+      return Add("wrong value", FunctionOf(call), "unexpected key " + std::string(key));
     }
     const std::string size = SizeText(event.Field("type"), event.Field("len"));
     if (known->second.count(size) != 0) return;
@@ -234,10 +234,10 @@ class RunJudging {
       if (ok) slot = {.open = true, .finalized = false, .error = {}};
     } else if (step.op == Op::kFinalize) {
       if (slot.open && !ok) slot.error = event.word;
-      if (ok && slot.finalized) Add("handle kept", injected_in_, "finalized twice");
+      if (ok && slot.finalized) Add("handle kept", injected_in_, "cmap_finalize succeeded twice");
       if (ok) slot = {.open = false, .finalized = true, .error = {}};
     } else if (ok && slot.finalized && BaselineResult(event.step) != "CS_OK") {
-      Add("handle kept", injected_in_, FunctionOf(&step) + " works after cmap_finalize");
+      Add("handle kept", injected_in_, FunctionOf(&step) + " succeeded after cmap_finalize");
     }
   }
 
@@ -257,7 +257,8 @@ class RunJudging {
       // A later connection must work once all faults have been injected and the service is up.
       if (moment.step->op == Op::kInitialize && event.word != "CS_OK" && undisturbed &&
           faults_injected >= faults_.size() && BaselineResult(event.step) == "CS_OK") {
-        Add("stays broken", injected_in_, "cmap_initialize later: " + std::string(event.word));
+        Add("stays broken", injected_in_,
+            "a later cmap_initialize returned " + std::string(event.word));
       }
       JudgeReturn(*moment.step, event);
     }

@@ -20,7 +20,8 @@ inline namespace judge {
 namespace {
 
 constexpr SituationId kInjected = SituationId::kFaultInCall;
-constexpr std::string_view kNoOrder = "no order explains it";
+constexpr std::string_view kNoOrder = "no order explains it";  // the outcome
+constexpr char kNoOrderDetail[] = "the calls are not linearizable (no order explains it)";
 
 // Tells whether the call depends on a world or changes it. The history alone judges the other
 // calls.
@@ -127,10 +128,10 @@ class HistoryJudge {
   // Returns true if nothing more can be judged. Reports once that the search reached its limit.
   bool ReportIfSearchGaveUp(const Operation& operation) {
     if (!worlds_.gave_up() || lost_) return lost_;
-    MarkUnknown(
-        operation, "not judged",
-        "the search for an order gave up after " + std::to_string(worlds_.work()) + " worlds",
-        SituationId::kTooManyOrders);
+    MarkUnknown(operation, "not judged",
+                "the search for a valid ordering gave up after " + std::to_string(worlds_.work()) +
+                    " states",
+                SituationId::kTooManyOrders);
     lost_ = true;
     return true;
   }
@@ -187,7 +188,7 @@ class HistoryJudge {
     Departs(ClauseOf(*blamed->step), std::string(kNoOrder), *blamed,
             "another client's " + std::string(OpName(operation.step->op)) + " (step " +
                 std::to_string(operation.step->id) + ") then returned " +
-                std::string(operation.result) + ": " + std::string(kNoOrder));
+                std::string(operation.result) + "; " + kNoOrderDetail);
   }
 
   void OnReturn(const Operation& operation) {
@@ -215,15 +216,15 @@ class HistoryJudge {
     if (!operation.MayBeConfused() && step.key) {
       if (const Operation* cause = FindCauseWithSwappedReply(KeyText(*step.key))) {
         return Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,
-                       "it returned " + std::string(cause->result) + ", then " +
-                           std::string(OpName(step.op)) + " of the same key " +
-                           std::string(operation.result) + ", and " + std::string(kNoOrder));
+                       "the call returned " + std::string(cause->result) + ", then " +
+                           std::string(OpName(step.op)) + " of the same key returned " +
+                           std::string(operation.result) + "; " + kNoOrderDetail);
       }
     }
     const std::string shown = value ? " " + std::string(operation.outputs->Field("value")) : "";
-    Departs(
-        value ? id::cmap_get_value : ClauseOf(*operation.step), std::string(kNoOrder), operation,
-        "it returned " + std::string(operation.result) + shown + ", and " + std::string(kNoOrder));
+    Departs(value ? id::cmap_get_value : ClauseOf(*operation.step), std::string(kNoOrder),
+            operation,
+            "the call returned " + std::string(operation.result) + shown + "; " + kNoOrderDetail);
   }
 
   void OnCallback(const Moment& moment) {
@@ -231,7 +232,7 @@ class HistoryJudge {
     if (lost_) return;
     if (!moment.tracker) {
       return Departs(id::cmap_track_add_user_data, "unknown", dispatch,
-                     "a callback with the user data of no tracker");
+                     "a callback received user data that belongs to no tracker");
     }
     const bool right = worlds_.ApplyEvent(
         [&](Linearization& world) {
@@ -240,16 +241,16 @@ class HistoryJudge {
         [&](Index<Operation> other) { return MayCauseEvents(At(other)); });
     if (ReportIfSearchGaveUp(dispatch)) return;
     if (right) return Conforms(id::cmap_track_add_notify_fn, "called", dispatch);
-    const std::string why = "its callback of " + std::string(moment.event->Field("event")) + " " +
+    const std::string why = "a callback for " + std::string(moment.event->Field("event")) + " " +
                             std::string(moment.event->Field("key")) +
                             " new=" + std::string(moment.event->Field("new")) +
-                            " old=" + std::string(moment.event->Field("old")) + ": " +
-                            std::string(kNoOrder);
+                            " old=" + std::string(moment.event->Field("old")) + " ran; " +
+                            kNoOrderDetail;
     const Operation* cause =
         dispatch.MayBeConfused() ? nullptr : FindCauseWithSwappedReply(moment.event->Field("key"));
     if (cause != nullptr) {
       return Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,
-                     "it returned " + std::string(cause->result) + ", and " + why);
+                     "the call returned " + std::string(cause->result) + ", and " + why);
     }
     Departs(CallbackClause(moment), std::string(kNoOrder), dispatch, why,
             MayBeTornEvent(moment) ? SituationId::kCutEvent : SituationId::kUsual);
@@ -361,8 +362,8 @@ class HistoryJudge {
                               [&] { Departs(clause_id, std::move(outcome), dispatch, why); });
     }
     Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,
-            "it returned " + std::string(cause->result) +
-                ", no callback reported its change, and " + std::string(kNoOrder));
+            "the call returned " + std::string(cause->result) +
+                ", but no callback reported its change; " + kNoOrderDetail);
   }
 
   bool MayMeetStaleEvent(const Operation& dispatch) const {
@@ -377,7 +378,7 @@ class HistoryJudge {
     if (!dispatch.connection) {
       if (!dispatch.Ok()) return;
       return Departs(FunctionClauses(Op::kDispatch).returns, "CS_OK", dispatch,
-                     "its handle belongs to no connection");
+                     "the handle does not belong to any connection");
     }
     if (At(dispatch.connection).step->op == Op::kInitializeMap) return;
     if (const Operation* finalize = FinalizeBefore(history_, dispatch, dispatch.returned)) {
@@ -390,7 +391,7 @@ class HistoryJudge {
       if (dispatch.callbacks == 0 && KilledBefore(history_, dispatch, LastLineSeenBy(dispatch)) &&
           !MayMeetStaleEvent(dispatch) && !dispatch.hits.HidesEvents()) {
         return Departs(FunctionClauses(Op::kDispatch).dead, DispatchOutcome(dispatch.result, 0),
-                       dispatch, "the service is gone, so it must return CS_ERR_LIBRARY");
+                       dispatch, "the service is gone, so the call must return CS_ERR_LIBRARY");
       }
     }
     if (dispatch.had_failed_call && failed) return;
@@ -408,7 +409,7 @@ class HistoryJudge {
     }
     constexpr std::string_view kId = id::cmap_finalize_handle_not_reused;
     if (outcome != "CS_OK" && outcome != "blocked") return Conforms(kId, "an error", dispatch);
-    Departs(kId, std::move(outcome), dispatch, "its handle was finalized before");
+    Departs(kId, std::move(outcome), dispatch, "the handle was already finalized");
   }
 
   void JudgeDispatchMode(const Operation& dispatch) {
@@ -418,16 +419,19 @@ class HistoryJudge {
     const bool empty_handed = dispatch.callbacks == 0;
     if (dispatch.result == "CS_ERR_BAD_HANDLE" && empty_handed && MayMeetStaleEvent(dispatch)) {
       AddObservation(Conformity::kDeparts, id, std::move(outcome), dispatch,
-                     "it took an event of a deleted tracker", SituationId::kDeletedTracker);
+                     "the dispatch received an event of a deleted tracker",
+                     SituationId::kDeletedTracker);
       return;
     }
     if (!IsDispatchType(mode)) return;
     if (!MayReturn(mode, dispatch.result, dispatch.callbacks)) {
-      return Departs(id, outcome, dispatch, "no state of its connection explains its result");
+      return Departs(id, outcome, dispatch,
+                     "the result is not valid for any state of the connection");
     }
     if (mode == kDispatchAll && !flooded_) {
       if (!RequireNothingPending(dispatch)) {
-        return ReportMissedEvents(id, "callbacks left waiting", dispatch, "it left some pending");
+        return ReportMissedEvents(id, "callbacks left waiting", dispatch,
+                                  "the dispatch left callbacks pending");
       }
       // The dispatch has consumed all events of deleted trackers, so drop them, unless a fault
       // delays or hides events.
@@ -465,7 +469,7 @@ class HistoryJudge {
     lost_ = false;
     has_broken_down_ = true;
     Departs(ClauseOf(*operation.step), outcome, operation,
-            "the run ended in it: " + std::string(EndingName(kind)) + " " +
+            "the run ended during the call: " + std::string(EndingName(kind)) + " " +
                 std::string(history_.ending_detail));
   }
 
@@ -481,13 +485,13 @@ class HistoryJudge {
     if (live_ && MayWaitForBlockedService(history_, operation)) {
       return MarkUnknown(operation, "blocked", std::string(kServiceAwaitsByte), kInjected);
     }
-    Departs(FunctionClauses(step.op).returns, "blocked", operation, "it never returns");
+    Departs(FunctionClauses(step.op).returns, "blocked", operation, "the call never returns");
   }
 
   void OnBlockedDispatch(const Operation& dispatch) {
     if (!dispatch.connection) {
       return Departs(FunctionClauses(Op::kDispatch).returns, "blocked", dispatch,
-                     "its handle belongs to no connection");
+                     "the handle does not belong to any connection");
     }
     if (const Operation* finalize = FinalizeBefore(history_, dispatch, line_)) {
       return JudgeDispatchAfterFinalize(dispatch, *finalize, "blocked");
@@ -508,7 +512,7 @@ class HistoryJudge {
     if (!IsDispatchType(dispatch.step->mode)) return;
     const std::string_view id = ClauseOf(*dispatch.step);
     if (!MayWait(dispatch.step->mode, dispatch.callbacks)) {
-      return Departs(id, "blocked", dispatch, "this dispatch type may not block");
+      return Departs(id, "blocked", dispatch, "this dispatch type must not block");
     }
     // A stopped daemon does not send its queued events, so the dispatch is right to wait.
     if (history_.stops && (flooded_ || event_delay_ns_ > 0)) return;

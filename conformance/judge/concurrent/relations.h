@@ -57,7 +57,8 @@ void RelateOperations(History& history);
 // waits for it after the next request of this connection. Meanwhile it serves no other connection,
 // and sends no reply that a fault has delayed. Tells whether that may block the call in a live run.
 [[nodiscard]] bool MayWaitForBlockedService(const History& history, const Operation& call);
-inline constexpr std::string_view kServiceAwaitsByte = "the service may wait for a byte";
+inline constexpr std::string_view kServiceAwaitsByte =
+    "after the fault, the service may be blocked waiting for a wake-up byte";
 
 }  // namespace judge
 }  // namespace cmapsim

@@ -22,7 +22,8 @@ class Assumptions {
   // Returns a number below `count`. In the first walk it is always 0.
   size_t Choose(size_t count) {
     if (asked_ == choices_.size()) choices_.push_back({0, count});
-    CheckInvariant(choices_[asked_].chosen < count, "the judge has repeated a run differently");
+    CheckInvariant(choices_[asked_].chosen < count,
+                   "the judge made different choices when it repeated a run");
     return choices_[asked_++].chosen;
   }
 

@@ -46,7 +46,7 @@ void JudgeValue(const Call& call, std::string_view clause_id, SituationId situat
   if (expected == "unset" && IsEmpty(got)) {
     call.Conforms(clause_id, kAsDocumented);
     return call.DepartsWith(id::cmap_track_add_callback_unset_fields, "type is not 0",
-                            fmt::format("the value is unset, but was {}", got), situation);
+                            fmt::format("the value should be unset, but was {}", got), situation);
   }
   const ScopedPart about(call, TypeOf(expected));
   const std::string_view difference = Difference(expected, WithoutData(got));

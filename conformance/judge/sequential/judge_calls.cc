@@ -18,9 +18,9 @@ void JudgeHandleAndConnection(const Call& call) {
     c.answered = c.answered || asks;
   } else if (call.result == "CS_ERR_BAD_HANDLE" && !row.handle.empty()) {
     call.Departs(row.handle, call.result,
-                 fmt::format("expected CS_OK of {}, because the handle is valid", row.function));
+                 fmt::format("expected CS_OK from {}, because the handle is valid", row.function));
   } else if (call.result == "CS_ERR_LIBRARY" && asks && !c.answered) {
-    call.DepartsWith(connects, call.result, "the first request found no connection");
+    call.DepartsWith(connects, call.result, "the first request on the new connection failed");
   }
 }
 

@@ -15,14 +15,14 @@ void JudgeConnected(const RunState& state, const Call& call) {
     call.ConformsOnce(id::cmap_initialize_map_several, "beside another");
   if (call.Ok() || !another) return JudgeOk(call);
   call.Departs(by_map ? id::cmap_initialize_map_several : id::cmap_initialize_several, call.result,
-               fmt::format("expected CS_OK beside another connection, got {}", call.result));
+               fmt::format("expected CS_OK while another connection is open, got {}", call.result));
 }
 
 // Judges a request for a map other than the two that the page lists. It must fail.
 void JudgeUnknownMap(const Call& call) {
   if (call.Ok()) {
     return call.Departs(id::cmap_initialize_map_map, "CS_OK",
-                        "expected an error for a map that the page does not list");
+                        "expected an error for a map that the manual page does not list");
   }
   call.Conforms(id::cmap_initialize_map_map, "an error");
   call.Records(id::undocumented_unknown_map, call.result);
@@ -34,7 +34,7 @@ void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
                                   : id::cmap_initialize_handle_identifies;
   if (!state.open_by_name.contains(name)) return call.Conforms(id, "a new handle");
   call.DepartsWith(id, "the handle of another connection",
-                   fmt::format("{} belongs to a connection that is not finalized", name));
+                   fmt::format("{} belongs to a connection that is still open", name));
   state.derailed = true;
 }
 
@@ -60,7 +60,7 @@ SituationId ServiceGoneSituation(const RunState& state) {
 
 void ReportPollMissedDeath(const RunState& state, const Call& call) {
   call.DepartsWith(id::cmap_fd_get_poll, "not ready though the service is gone",
-                   "cmap_dispatch would return at once", ServiceGoneSituation(state));
+                   "cmap_dispatch would return immediately", ServiceGoneSituation(state));
 }
 
 }  // namespace
@@ -155,7 +155,7 @@ void JudgePoll(RunState& state, const Call& call) {
   Connection& c = *call.connection;
   if (!c.modelled) return;
   if (call.Output("ready").find("nval") != std::string_view::npos) {
-    return call.DepartsWith(id::cmap_fd_get_poll, "no descriptor", "poll says POLLNVAL");
+    return call.DepartsWith(id::cmap_fd_get_poll, "no descriptor", "poll returned POLLNVAL");
   }
   const bool ready = IsReady(call.Output("ready"));
   c.was_ready = ready;

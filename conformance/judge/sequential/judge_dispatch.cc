@@ -179,9 +179,9 @@ void JudgeByMode(RunState& state, const Call& call) {
   // The library may also wait for a lock held by another thread that a fault delays.
   if (call.waited_ns > excused_ns && !MayWait(mode, /*callbacks=*/0) &&
       !state.delivery.IsHeldUpAfter(call.begun_ns)) {
-    return call.DepartsWith(
-        ClauseOf(*call.step), "waited",
-        fmt::format("the call took {} beside its callbacks", FormatDuration(call.waited_ns)));
+    return call.DepartsWith(ClauseOf(*call.step), "waited",
+                            fmt::format("the call took {}, not counting its callbacks",
+                                        FormatDuration(call.waited_ns)));
   }
   switch (mode) {
     case kDispatchOne:
@@ -189,7 +189,7 @@ void JudgeByMode(RunState& state, const Call& call) {
     case kDispatchAll:
       return JudgeAll(state, call);
     case kDispatchBlocking:
-      return Departs(call, id::cmap_dispatch_blocking, "no return while the connection lasts");
+      return Departs(call, id::cmap_dispatch_blocking, "it to block while the connection is open");
     default:
       return JudgeOneNonblocking(state, call);
   }
@@ -280,7 +280,7 @@ void JudgeBlockedDispatch(RunState& state, const Call& call) {
                         SituationId::kInvalidDispatchType);
   }
   if (!MayWait(mode, call.callbacks)) {
-    return call.DepartsWith(id, "blocked", "this dispatch type may not block");
+    return call.DepartsWith(id, "blocked", "this dispatch type must not block");
   }
   if (call.hits().HidesEvents()) return;
   if (const Nanos end_ns = state.delivery.EndOfWait(); state.delivery.CountDue(c, end_ns) > 0) {

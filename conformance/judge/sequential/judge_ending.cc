@@ -37,7 +37,7 @@ bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
   }
   if (step.op == Op::kContextSet) {
     said.DepartsWith(id::cmap_context_set_untouched, outcome,
-                     "the context points nowhere, and the library must not use it");
+                     "the context is not a valid pointer, and the library must not dereference it");
   }
   // Our own buffer ends at a guard page, but a driver's lies in its heap, whose layout then decides
   // how the driver ends. Earlier calls may have damaged that heap too.
@@ -45,7 +45,7 @@ bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
   const bool is_driver = state.options.is_driver;
   if (kind != EndingKind::kCrash && is_driver && overflows) {
     said.DepartsWith(id, EndingName(EndingKind::kCrash),
-                     fmt::format("the driver ended in get: {}", outcome),
+                     fmt::format("the driver died in cmap_get: {}", outcome),
                      SituationId::kEmptyBuffer);
     return true;
   }
@@ -79,9 +79,9 @@ void JudgeServiceEnd(RunState& state, std::string_view detail, const Operation* 
   const std::string_view id = ClauseOf(*last_call->step);
   if (id.empty()) return;
   StepObserver(state.observations, *last_call)
-      .DepartsWith(
-          id, detail,
-          fmt::format("the service ended by itself, in {} or before", OpName(last_call->step->op)));
+      .DepartsWith(id, detail,
+                   fmt::format("the service terminated on its own, during or before {}",
+                               OpName(last_call->step->op)));
 }
 
 bool JudgeBlocked(RunState& state) {

@@ -55,7 +55,7 @@ void JudgeKeyType(const RunState& state, const Call& call, const std::string& ke
   if (!entry.value || state.map.IsDoubtful(key) || !state.under_way.empty()) return;
   const auto judge = [&](std::string_view id, std::string_view expected, std::string_view got) {
     if (got == expected) return call.Conforms(id, kAsDocumented);
-    call.Departs(id, "another", fmt::format("expected {} of {}, got {}", expected, key, got));
+    call.Departs(id, "another", fmt::format("expected {} for {}, got {}", expected, key, got));
   };
   const std::string_view type = ValueTypeName(entry.value->type);
   const ScopedPart about(call, type);
@@ -123,9 +123,8 @@ void JudgeListedKey(RunState& state, const Call& call) {
   if (result.empty() || !is_steady || !listed || *listed > *call.step->buffer_size) return;
   const std::string_view key = call.Output("key");
   if (result != "CS_OK") {
-    return call.Departs(
-        FunctionClauses(Op::kGet).returns, result,
-        fmt::format("expected CS_OK for {}, which the iteration has returned", key));
+    return call.Departs(FunctionClauses(Op::kGet).returns, result,
+                        fmt::format("expected CS_OK for {}, which the iteration returned", key));
   }
   const std::string_view type = call.Output("get_type");
   // Do not compare the length of a string statistic, because corosync's iterator omits it.
@@ -138,7 +137,7 @@ void JudgeListedKey(RunState& state, const Call& call) {
   call.Departs(
       id::cmap_get_value, "another value",
       fmt::format(
-          "expected type={} len={} of {}, as the iteration has returned, got type={} len={}",
+          "expected type={} len={} for {}, as returned by the iteration; got type={} len={}",
           call.Output("type"), *listed, key, type, call.Output("get_len")));
 }
 

@@ -141,7 +141,7 @@ void JudgeGrowth(RunState& state) {
        grows ? "grows" : "steady",
        Conformity::kUndocumented,
        last->sleep->step->id,
-       fmt::format("the library had {}, {} and {} {} at steps {}, {} and {}", quarter->amount,
+       fmt::format("the library held {}, {} and {} {} at steps {}, {} and {}", quarter->amount,
                    half->amount, last->amount, last->unit, quarter->sleep->step->id,
                    half->sleep->step->id, last->sleep->step->id)});
 }
@@ -159,10 +159,11 @@ void JudgeLeftovers(RunState& state, const History& history, std::string_view tr
   }
   const int64_t blocks = CountOfLeftover(line, "heap_blocks");
   if (left.empty() && blocks > state.options.blocks_without_faults.value_or(blocks)) {
-    last.Departs(id::cmap_finalize_closes, "left: memory",
-                 fmt::format("it leaves {} of memory, and {} without the faults",
-                             Count(blocks, "block"), *state.options.blocks_without_faults),
-                 LeftoverSituation(state));
+    last.Departs(
+        id::cmap_finalize_closes, "left: memory",
+        fmt::format("the run leaves {} of memory allocated, compared with {} without the faults",
+                    Count(blocks, "block"), *state.options.blocks_without_faults),
+        LeftoverSituation(state));
   } else if (left.empty()) {
     last.Conforms(id::cmap_finalize_closes, "nothing is left");
   } else {

@@ -186,7 +186,7 @@ void JudgeGetOfAbsent(const Call& call, const MapModel::Entry& entry) {
     if (call.result == "CS_ERR_NOT_EXIST") call.ConformsOnce(id::cmap_delete_deletes, "gone");
     if (call.Ok()) {
       call.Departs(id::cmap_delete_deletes, "still there",
-                   fmt::format("expected CS_ERR_NOT_EXIST of {}, which was deleted", key));
+                   fmt::format("expected CS_ERR_NOT_EXIST for {}, which was deleted", key));
     }
   }
   JudgeAbsentKey(call);
@@ -217,7 +217,8 @@ void JudgeTypedGet(const Call& call, const MapModel::Entry& entry) {
     call.Departs(own, outcome, detail);
     if (!setter.empty()) call.Departs(setter, outcome, detail);
   };
-  if (!call.Ok()) return blame(call.result, "expected CS_OK, because the key has the type");
+  if (!call.Ok())
+    return blame(call.result, "expected CS_OK, because the key has the requested type");
   if (GetShows(*call.step, *call.outputs, *entry.value)) {
     call.Conforms(own, "as stored");
     if (type == ValueType::kString)
@@ -257,7 +258,7 @@ bool JudgeReaction(const Call& call, std::string_view clause, const HeldValue& h
     return true;
   }
   call.Departs(clause, "another value",
-               fmt::format("expected {} of {}, got {}", ShownByGet(*call.step, held),
+               fmt::format("expected {} for {}, got {}", ShownByGet(*call.step, held),
                            *call.step->key, call.Output("value")));
   return false;
 }

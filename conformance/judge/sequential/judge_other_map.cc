@@ -110,7 +110,7 @@ void JudgeStatisticsKey(RunState& state, const Call& call) {
     return call.Conforms(id::cmap_iter_init_prefix, kAsDocumented);
   }
   call.Departs(id::cmap_iter_init_prefix, "a key without the prefix",
-               fmt::format("expected keys with {}, got {}", iterator->prefix, key));
+               fmt::format("expected keys with the prefix {}, got {}", iterator->prefix, key));
 }
 
 // At the end of an iteration, it must have returned each statistic that the page lists under the
@@ -145,7 +145,7 @@ void JudgeConnectionCount(RunState& state, const Call& call, uint64_t number) {
     return call.Conforms(id::cmap_keys_stats_ipcs, change->expected > 0 ? "rises" : "falls");
   call.Departs(
       id::cmap_keys_stats_ipcs, "miscounted",
-      fmt::format("{} has changed by {:+}; expected {:+}", key, change->found, change->expected));
+      fmt::format("{} changed by {:+}; expected {:+}", key, change->found, change->expected));
 }
 
 void JudgeForcedGather(RunState& state, const Call& call, uint64_t count) {
@@ -293,14 +293,14 @@ void JudgeStatisticsDispatch(StatisticWatches& watches, const Call& call) {
     const ScopedPart about(call, news == News::kCame ? "ADD" : "DELETE");
     call.DepartsWith(
         key ? id::cmap_keys_stats_tracked_key : id::cmap_keys_stats_tracked_prefix, "not called",
-        key ? "a connection was closed, and the tracker of the count was not notified"
-            : "a connection came or went, and the tracker of the prefix was not notified");
+        key ? "a connection was closed, but the tracker of the connection count was not notified"
+            : "a connection was opened or closed, but the prefix tracker was not notified");
   }
   const std::string left = watches.TakeUndeletedKey(call.connection, call.begun_ns);
   if (left.empty()) return;
   const ScopedPart about(call, "DELETE");
   call.DepartsWith(id::cmap_keys_stats_tracked_prefix, "not called",
-                   "a connection went, and the tracker of the prefix was not notified of " + left);
+                   "a connection was closed, but the prefix tracker was not notified of " + left);
 }
 
 }  // namespace judge

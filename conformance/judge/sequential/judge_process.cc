@@ -83,8 +83,9 @@ void RecordSignalInWait(const History& history, std::vector<Observation>& observ
       if (!never && moment.event->at_ns - sent.at_ns <= kLongestCall) continue;
       return observations.push_back(UndocumentedObservation(
           id::undocumented_process_signal_in_wait, "held back", sent.call->id,
-          fmt::format("{} came in {}, and its handler did not run within {}", SignalName(signal),
-                      FunctionOf(sent.call->op), FormatDuration(kLongestCall))));
+          fmt::format("{} arrived during {}, and its handler did not run within {}",
+                      SignalName(signal), FunctionOf(sent.call->op),
+                      FormatDuration(kLongestCall))));
     }
     if (moment.step == nullptr) continue;
     const Step& step = *moment.step;

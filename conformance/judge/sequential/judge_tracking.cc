@@ -53,7 +53,7 @@ void JudgeRequiredTrackAdd(const Table<Tracker>& trackers, const Call& call) {
   if (!same_key && !other_key) return JudgeOk(call);
   call.Departs(same_key ? id::cmap_track_add_several_times : id::cmap_track_add_several_keys,
                call.result,
-               fmt::format("expected CS_OK beside another tracker, got {}", call.result));
+               fmt::format("expected CS_OK while another tracker exists, got {}", call.result));
 }
 
 // Tells whether the call asks for some of the changes under a prefix of the statistics, but not for
@@ -71,8 +71,9 @@ bool JudgeTrackedStatistics(const Call& call) {
   const int32_t mask = call.step->track;
   if (mask == (kTrackModify | kTrackPrefix)) {
     if (call.Ok()) {
-      call.Departs(id::cmap_track_add_notes_stats_keys, "modifications of a prefix",
-                   "expected an error for modifications of a prefix of the statistics");
+      call.Departs(
+          id::cmap_track_add_notes_stats_keys, "modifications of a prefix",
+          "expected an error for tracking modifications of a prefix in the statistics map");
     } else {
       call.Conforms(id::cmap_track_add_notes_stats_keys, "an error", SituationId::kPrefixModified);
     }
