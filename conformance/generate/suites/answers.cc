@@ -204,7 +204,8 @@ void AddAnswerProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "answers", TargetNeeds::kVirtualClock);
   const auto add_request = [&](std::string_view name, const std::string& function,
                                void (*write)(Script&)) {
-    add(name, "the service answers " + function + " with each error or late, or the host fails",
+    add(name,
+        "the service replies to " + function + " late or with each error, or a system call fails",
         {function + ".returns"}, write);
   };
   add_request("set", "cmap_set", &InjectIntoRequestOnTrackedKey<&SetAny>);
@@ -222,10 +223,10 @@ void AddAnswerProperties(std::vector<Property>& out) {
   add_request("track-delete", "cmap_track_delete", &InjectIntoTracking<Op::kTrackDelete>);
   add_request("initialize-map", "cmap_initialize_map", &InjectIntoChoiceOfMap);
   const PropertyAdder add_fault(out, "faults", TargetNeeds::kVirtualClock);
-  add_fault("connect",
-            "a connection that is refused or fails leaves nothing, and the next one works",
+  add_fault("connect", "a refused or failed connection leaks nothing, and the next one works",
             {id::cmap_initialize_returns}, &InjectIntoConnecting);
-  add_fault("allocations", "a call that gets no memory says so, leaks nothing, and can be repeated",
+  add_fault("allocations",
+            "a call that runs out of memory reports it, leaks nothing, and can be retried",
             {id::cmap_get_returns}, &InjectIntoAllocatingCalls);
 }
 

@@ -372,13 +372,13 @@ void PassBoundaryArguments(Script& s) {
 
 void AddBoundaryProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "boundaries");
-  add("values", "each boundary of each type, by cmap_set and by the function for the type",
+  add("values", "the boundary values of each type, set with cmap_set and with the typed setter",
       {id::cmap_set_returns, id::cmap_get_value}, &SetBoundaryValues)
       .table = 2;
-  add("configuration", "each boundary of each parameter of each function", {id::cmap_get_returns},
-      &PassBoundaryArguments<kIcmap>)
+  add("configuration", "the boundary values of each parameter of each function",
+      {id::cmap_get_returns}, &PassBoundaryArguments<kIcmap>)
       .table = 2;
-  add("statistics", "each boundary of each parameter of each function, on the statistics",
+  add("statistics", "the boundary values of each parameter of each function, on the statistics map",
       {id::cmap_get_returns, id::undocumented_track_add_stats_bits,
        id::undocumented_track_add_stats_prefix},
       &PassBoundaryArguments<kStatsMap>)

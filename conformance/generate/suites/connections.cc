@@ -104,18 +104,18 @@ void OpenManyConnections(Script& s) {
 
 void AddConnectionProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "connections");
-  add("context", "each handle has the context that it was given last",
+  add("context", "each handle keeps the context that was last set on it",
       {id::cmap_context_set_returns, id::cmap_context_set_untouched, id::cmap_context_get_returns,
        id::cmap_context_get_returns_context, id::undocumented_context_unset},
       &SetAndGetContexts);
-  add("come-and-go", "connections are made and finalized in any order",
+  add("come-and-go", "connections are opened and finalized in any order",
       {id::cmap_initialize_several, id::cmap_finalize_returns, id::cmap_track_delete_bad_handle},
       &OpenAndFinalizeInAnyOrder);
-  add("restart", "a service that is started anew in the middle",
+  add("restart", "the service is restarted between calls",
       {id::cmap_initialize_returns, id::cmap_set_errors_CS_ERR_LIBRARY,
        id::cmap_context_get_returns_context},
       &RestartServiceBetweenCalls);
-  add("many", "many connections at once",
+  add("many", "many connections are open at the same time",
       {id::cmap_initialize_several, id::cmap_initialize_handle_identifies,
        id::cmap_context_get_returns_context},
       &OpenManyConnections);

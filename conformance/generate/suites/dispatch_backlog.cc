@@ -58,9 +58,9 @@ void LargeValues(Script& s) {
 }  // namespace
 
 void AddBacklogSituations(std::vector<Property>& out) {
-  AddForEachMode(out, "large-backlog", "up to thousands of events are pending", CallbackClauses(),
-                 &LargeBacklog);
-  AddForEachMode(out, "large-values", "what is pending fills the rings, several times",
+  AddForEachMode(out, "large-backlog", "up to several thousand events are pending",
+                 CallbackClauses(), &LargeBacklog);
+  AddForEachMode(out, "large-values", "pending events fill the ring buffers several times",
                  CallbackClauses(), &LargeValues);
 }
 

@@ -92,7 +92,7 @@ void CallbackDispatches(Script& s) {
 }  // namespace
 
 void AddCallbackSituations(std::vector<Property>& out) {
-  AddForEachMode(out, "callback-finalizes", "a callback finalizes",
+  AddForEachMode(out, "callback-finalizes", "a callback finalizes the connection",
                  CallbackClauses({id::cmap_finalize_no_more_callbacks,
                                   id::undocumented_dispatch_finalize_in_callback}),
                  &CallbackFinalizes, {.promise = DispatchPromise::kNone});
@@ -104,10 +104,10 @@ void AddCallbackSituations(std::vector<Property>& out) {
   AddForEachMode(out, "callback-adds-tracker", "a callback adds a tracker", CallbackClauses(),
                  &CallbackAddsTracker,
                  {.in_all = {id::undocumented_dispatch_all_caused_by_callbacks}});
-  AddForEachMode(out, "callback-sets", "callbacks change keys that are tracked",
+  AddForEachMode(out, "callback-sets", "callbacks change tracked keys",
                  CallbackClauses({id::cmap_set_returns}), &CallbackSets,
                  {.in_all = {id::undocumented_dispatch_all_caused_by_callbacks}});
-  AddForEachMode(out, "callback-dispatches", "a callback calls dispatch in any mode",
+  AddForEachMode(out, "callback-dispatches", "a callback calls cmap_dispatch in any mode",
                  CallbackClauses(), &CallbackDispatches);
 }
 

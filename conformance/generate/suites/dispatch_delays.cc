@@ -56,13 +56,12 @@ void PollBeforeDispatch(Script& s) {
 }  // namespace
 
 void AddDelaySituations(std::vector<Property>& out) {
-  AddForEachMode(out, "events-delayed", "events are late on their way", CallbackClauses(),
-                 &EventsDelayed);
-  AddForEachMode(out, "replies-delayed", "the reply to a request comes late, its event before it",
+  AddForEachMode(out, "events-delayed", "events are delayed", CallbackClauses(), &EventsDelayed);
+  AddForEachMode(out, "replies-delayed", "the reply to a request is delayed until after its event",
                  CallbackClauses({id::cmap_set_returns}), &RepliesDelayed);
-  AddForEachMode(out, "accept-delayed", "the connection is answered late",
+  AddForEachMode(out, "accept-delayed", "the service is slow to accept the connection",
                  CallbackClauses({id::cmap_initialize_returns}), &AcceptDelayed);
-  AddForEachMode(out, "poll-first", "the descriptor is polled before",
+  AddForEachMode(out, "poll-first", "the descriptor is polled first",
                  CallbackClauses({id::cmap_fd_get_poll, id::cmap_fd_get_returns}),
                  &PollBeforeDispatch);
 }

@@ -76,9 +76,9 @@ void InjectAnyFault(Script& s) {
 void AddErrorSituations(std::vector<Property>& out) {
   const size_t first = out.size();
   AddForEachMode(out, "receive-fails",
-                 "a call of the C library fails with the errno that causes an error code", {},
+                 "a C library call fails with an errno that causes an error code", {},
                  &ReceiveFails);
-  AddForEachMode(out, "signals", "signals come, with or without SA_RESTART", CallbackClauses(),
+  AddForEachMode(out, "signals", "signals arrive, with or without SA_RESTART", CallbackClauses(),
                  &SignalDuringDispatch);
   AddForEachMode(out, "faults",
                  "faults of each kind are injected into the dispatch and its callbacks",

@@ -67,13 +67,13 @@ void DispatchOnFinalized(Script& s) {
 
 void AddInvalidSituations(std::vector<Property>& out) {
   const PropertyAdder add(out, "dispatch/invalid-type");
-  add("nothing-pending", "a dispatch type that there is not, where nothing is pending",
+  add("nothing-pending", "an invalid dispatch type, with no events pending",
       {id::cmap_dispatch_possible_types}, &InvalidTypeNothingPending);
-  add("events-pending", "a dispatch type that there is not, where events are pending",
+  add("events-pending", "an invalid dispatch type, with events pending",
       {id::cmap_dispatch_possible_types}, &InvalidTypeEventsPending);
-  add("bad-handle", "a dispatch type that there is not, on a handle that is none",
+  add("bad-handle", "an invalid dispatch type, on an invalid handle",
       {id::cmap_dispatch_returns, id::undocumented_invalid_handle}, &InvalidTypeOnBadHandle);
-  AddForEachMode(out, "bad-handle", "the handle never was one",
+  AddForEachMode(out, "bad-handle", "the handle was never issued",
                  {id::cmap_dispatch_returns, id::undocumented_invalid_handle}, &DispatchOnBadHandle,
                  {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "finalized-handle", "the handle has been finalized",

@@ -107,9 +107,9 @@ void AddPendingSituations(std::vector<Property>& out) {
                  CallbackClauses({id::cmap_delete_returns, id::cmap_inc_returns,
                                   id::cmap_dec_returns, id::undocumented_order_changes}),
                  &ManyPending, {.in_one = {id::undocumented_dispatch_one_callbacks}});
-  AddForEachMode(out, "events-later", "events come only after microseconds to days",
+  AddForEachMode(out, "events-later", "events arrive after a delay of microseconds to days",
                  CallbackClauses(), &SendEventsDuringDispatch);
-  AddForEachMode(out, "events-now-and-later", "some events are pending and more come later",
+  AddForEachMode(out, "events-now-and-later", "some events are pending and more arrive later",
                  CallbackClauses(), &EventsNowAndLater);
 }
 

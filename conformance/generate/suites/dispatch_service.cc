@@ -106,13 +106,13 @@ void KillAndRestartService(Script& s) {
 void AddServiceSituations(std::vector<Property>& out) {
   const std::string gone = id::cmap_dispatch_errors_CS_ERR_LIBRARY;
   const std::string waiting = id::undocumented_dispatch_waiting_when_service_died;
-  AddForEachMode(out, "killed-before", "the service was killed before", {gone},
+  AddForEachMode(out, "killed-before", "the service was killed before the call", {gone},
                  &KillServiceBeforeDispatch, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-with-events-pending",
                  "the service was killed while events were pending", {gone, waiting},
                  &KillServiceWithEventsPending, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-during",
-                 "the service is killed while a dispatch waits, or between two", {gone},
+                 "the service is killed during a dispatch, or between two dispatches", {gone},
                  &KillServiceDuringDispatch, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-at-request", "the service dies at one of the client's requests",
                  {gone, id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_delete_errors_CS_ERR_LIBRARY,
@@ -121,9 +121,9 @@ void AddServiceSituations(std::vector<Property>& out) {
   AddForEachMode(out, "killed-in-callback", "the service is killed inside a callback",
                  CallbackClauses({gone}), &KillServiceInCallback,
                  {.promise = DispatchPromise::kNone});
-  AddForEachMode(out, "stopped-and-continued", "the service is stopped, and may go on",
+  AddForEachMode(out, "stopped-and-continued", "the service is suspended, and may be resumed",
                  CallbackClauses({id::undocumented_stopped_service}), &StopAndContinueService);
-  AddForEachMode(out, "killed-and-started", "the service is killed and started again",
+  AddForEachMode(out, "killed-and-started", "the service is killed and restarted",
                  CallbackClauses({id::cmap_initialize_returns, id::cmap_finalize_returns}),
                  &KillAndRestartService);
 }

@@ -89,14 +89,13 @@ void CallbackArguments(Script& s) {
 }  // namespace
 
 void AddTrackerSituations(std::vector<Property>& out) {
-  AddForEachMode(out, "deleted-tracker", "all that is pending is for a tracker deleted meanwhile",
+  AddForEachMode(out, "deleted-tracker", "all pending events belong to a deleted tracker",
                  {id::cmap_track_delete_removes}, &DeletedTracker,
                  {.promise = DispatchPromise::kNothing});
-  AddForEachMode(out, "deleted-among-live",
-                 "some of what is pending is for trackers deleted meanwhile",
+  AddForEachMode(out, "deleted-among-live", "some pending events belong to deleted trackers",
                  CallbackClauses({id::cmap_track_delete_removes}), &DeleteSomeOfSeveralTrackers);
   AddForEachMode(
-      out, "several-trackers", "several trackers are on keys and prefixes, with any mask",
+      out, "several-trackers", "several trackers watch keys and prefixes, with random masks",
       CallbackClauses({id::cmap_track_add_several_keys, id::cmap_track_add_several_times,
                        id::cmap_track_add_track_type_prefix, id::undocumented_order_trackers}),
       &SeveralTrackers);

@@ -83,13 +83,14 @@ void FinalizeWithQueuedEvents(Script& s) {
 void AddFullRingProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "full-ring", TargetNeeds::kVirtualClock);
   const Clauses clauses = CallbackClauses({id::cmap_dispatch_one});
-  add("large-events", "no event is lost if more bytes are pending than the ring holds", clauses,
-      &LargeEvents)
+  add("large-events", "no event is lost if more bytes are pending than the ring buffer holds",
+      clauses, &LargeEvents)
       .table = 2;
-  add("many-events", "no event is lost if more events are pending than the ring holds", clauses,
-      &ManyEvents)
+  add("many-events", "no event is lost if more events are pending than the ring buffer holds",
+      clauses, &ManyEvents)
       .table = 2;
-  add("abandoned", "a connection with more events than its ring holds is finalized beside others",
+  add("abandoned",
+      "a connection with more events than its ring buffer holds is finalized; others stay open",
       clauses, &FinalizeWithQueuedEvents)
       .table = 2;
 }

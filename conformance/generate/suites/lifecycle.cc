@@ -229,36 +229,38 @@ void AddLifecycleProperties(std::vector<Property>& out) {
       {id::cmap_initialize_returns, id::cmap_initialize_connects, id::cmap_initialize_several,
        id::cmap_initialize_handle_identifies},
       &InitializeSeveral);
-  add("initialize/service-gone", "initialize where the service is killed, stopped or back again",
+  add("initialize/service-gone",
+      "cmap_initialize when the service is killed, suspended or restarted",
       {id::cmap_initialize_returns, id::cmap_initialize_errors_CS_ERR_LIBRARY},
       &InitializeServiceGone);
-  add("initialize/late", "initialize where the service takes its time to answer",
+  add("initialize/late", "cmap_initialize when the service is slow to answer",
       {id::cmap_initialize_returns}, &InitializeWithDelayedAccept);
-  add("initialize/again", "initialize after finalize, several times",
+  add("initialize/again", "cmap_initialize after cmap_finalize, several times",
       {id::cmap_initialize_returns, id::cmap_finalize_returns, id::cmap_finalize_closes,
        id::undocumented_memory_left},
       &InitializeAgain);
-  add("many-times", "each function many times over, right and wrong: nothing of it is left",
+  add("many-times", "repeated valid and invalid calls of each function leak nothing",
       {id::undocumented_memory_left, id::cmap_finalize_closes}, &RepeatCallsToExposeLeaks);
-  add("finalize/events-pending", "finalize while events are pending: none is dispatched after it",
+  add("finalize/events-pending", "pending events are not dispatched after cmap_finalize",
       {id::cmap_finalize_returns, id::cmap_finalize_no_more_callbacks}, &FinalizeWithEventsPending);
-  add("finalize/twice", "finalize of a finalized connection", {id::cmap_finalize_bad_handle},
+  add("finalize/twice", "a connection is finalized twice", {id::cmap_finalize_bad_handle},
       &FinalizeTwice);
-  add("finalize/service-gone", "finalize where the service is killed, stopped or back again",
+  add("finalize/service-gone", "cmap_finalize when the service is killed, suspended or restarted",
       {id::cmap_finalize_returns, id::undocumented_shared_files_left,
        id::undocumented_shared_files_kept},
       &FinalizeServiceGone);
-  add("fd_get/poll", "the descriptor can be polled for what is pending",
+  add("fd_get/poll", "the descriptor can be polled for pending events",
       {id::cmap_fd_get_returns, id::cmap_fd_get_poll}, &FdGetAndPoll);
-  add("fd_get/deleted-tracker", "the descriptor with events of deleted trackers pending",
+  add("fd_get/deleted-tracker",
+      "polling the descriptor while events of deleted trackers are pending",
       {id::cmap_fd_get_returns, id::cmap_fd_get_poll, id::undocumented_fd_get_deleted_tracker},
       &FdGetDeletedTracker);
-  add("fd_get/service-gone", "the descriptor after the service was killed",
+  add("fd_get/service-gone", "polling the descriptor after the service was killed",
       {id::cmap_fd_get_returns}, &FdGetServiceGone);
-  add("bad-handle", "every function says so of a handle that never was one",
+  add("bad-handle", "every function rejects a handle that was never issued",
       {id::cmap_finalize_bad_handle, id::cmap_get_returns, id::undocumented_invalid_handle},
       &CallWithNeverIssuedHandle);
-  add("finalized-handle", "every function says so of a handle that was finalized",
+  add("finalized-handle", "every function rejects a finalized handle",
       {id::cmap_finalize_no_more_callbacks, id::cmap_finalize_bad_handle,
        id::undocumented_invalid_handle},
       &CallWithFinalizedHandle);

@@ -97,19 +97,20 @@ void KilledWhileChoosingMap(Script& s) {
 
 void AddMapProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "maps");
-  add("apart", "the two maps have nothing of each other",
+  add("apart", "the two maps share no keys",
       {id::cmap_initialize_map_returns, id::cmap_initialize_map_connects,
        id::cmap_initialize_map_several, id::cmap_initialize_map_handle_identifies,
        id::cmap_initialize_map_icmap, id::cmap_initialize_map_stats, id::undocumented_stats_map},
       &UseBothMaps);
-  add("tracked", "of the statistics keys are tracked for one thing, and prefixes for another",
+  add("tracked",
+      "statistics are tracked by key for modifications, and by prefix for additions and deletions",
       {id::cmap_track_add_notes_stats_keys, id::cmap_track_add_notes_stats_prefixes}, &TrackedMaps);
-  add("unknown", "a map that is not listed is refused, and spoils nothing",
+  add("unknown", "an unknown map is refused, and later calls still work",
       {id::cmap_initialize_map_map, id::undocumented_unknown_map}, &UnknownMap);
-  add("service-gone", "either map where the service was killed and started",
+  add("service-gone", "connecting to either map after the service was killed and restarted",
       {id::cmap_initialize_map_errors_CS_ERR_LIBRARY}, &MapsServiceGone);
   // This property does not run live, because only simulated runs show a connection's leftovers.
-  add("cut-off", "either map where the service dies during the call: what that leaves",
+  add("cut-off", "nothing leaks if the service dies during cmap_initialize_map",
       {id::cmap_finalize_closes}, &KilledWhileChoosingMap, /*live=*/false);
 }
 

@@ -239,37 +239,39 @@ void AddPartProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "parts");
   const Clauses characters = {id::cmap_set_returns, id::cmap_set_key_characters, id::cmap_get_value,
                               id::undocumented_set_key_characters};
-  add("characters/first", "each character as the first of a name", characters,
+  add("characters/first", "each character at the start of a key name", characters,
       &UseEachCharacterInNames<0>);
-  add("characters/middle", "each character within a name", characters, &UseEachCharacterInNames<1>);
-  add("characters/last", "each character as the last of a name", characters,
+  add("characters/middle", "each character in the middle of a key name", characters,
+      &UseEachCharacterInNames<1>);
+  add("characters/last", "each character at the end of a key name", characters,
       &UseEachCharacterInNames<2>);
-  add("name-lengths", "names as short and as long as can be, and beyond",
+  add("name-lengths", "key names at and beyond the minimum and maximum length",
       {id::cmap_set_returns, id::cmap_set_key_length, id::cmap_set_key_limits, id::cmap_get_returns,
        id::cmap_delete_returns, id::cmap_inc_returns, id::cmap_dec_returns,
        id::cmap_track_add_returns, id::cmap_iter_init_returns},
       &NameLengths);
-  add("value-limits", "values at both ends of each type, into buffers that fit and that do not",
+  add("value-limits",
+      "the minimum and maximum of each type, read into sufficient and insufficient buffers",
       {id::cmap_set_returns, id::cmap_get_value, id::cmap_get_no_value, id::cmap_get_short_buffer,
        id::cmap_get_length_checked},
       &ValueLimits);
-  add("counting", "each type counted up and down, within its limits and beyond",
+  add("counting", "each type is incremented and decremented, within its limits and beyond",
       {id::cmap_inc_increases, id::cmap_inc_overflow, id::cmap_inc_types, id::cmap_dec_decreases,
        id::cmap_dec_overflow, id::cmap_dec_types},
       &IncrementAndDecrementEachType);
-  add("pairs-of-types", "a key of each type, got by the function for each type",
+  add("pairs-of-types", "a key of each type is read with each typed getter",
       {id::cmap_get_shortcuts_other_type}, &PairsOfTypes);
-  add("tracked", "each kind of change, of each type, reported by trackers of a key and of a prefix",
+  add("tracked", "key and prefix trackers report each kind of change for each type",
       {id::cmap_track_add_track_type_add, id::cmap_track_add_track_type_delete,
        id::cmap_track_add_track_type_modify, id::cmap_track_add_callback_new_value,
        id::cmap_track_add_callback_old_value},
       &TrackedChanges);
-  add("modes", "an event dispatched in each mode", {id::cmap_dispatch_dispatches},
+  add("modes", "an event is dispatched in each mode", {id::cmap_dispatch_dispatches},
       &DispatchInEachMode);
-  add("iterated", "keys of each type, iterated by several prefixes",
+  add("iterated", "keys of each type are iterated with several prefixes",
       {id::cmap_iter_init_prefix, id::cmap_iter_next_type, id::cmap_iter_next_value_len},
       &IteratedTypes);
-  add("maps", "either map, in ways that the other one would show",
+  add("maps", "operations that would reveal a mix-up of the two maps",
       {id::cmap_iter_init_prefix, id::cmap_initialize_map_stats, id::cmap_initialize_map_icmap,
        id::cmap_track_add_notes_stats_keys, id::cmap_track_add_notes_stats_prefixes,
        id::undocumented_stats_map},

@@ -91,15 +91,15 @@ void ConnectionSlot(Script& s) {
 
 void AddReusedSlotProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "reused-slot");
-  add("tracker", "a new tracker follows a deleted one whose events are pending",
+  add("tracker", "a tracker is added while events of a deleted one are pending",
       {id::cmap_track_delete_removes, id::cmap_track_delete_bad_handle,
        id::cmap_track_add_notify_fn},
       &TrackerSlot);
   add("tracker-in-callback", "a callback replaces its tracker while more of its events are pending",
       {id::cmap_track_delete_removes, id::cmap_track_delete_bad_handle}, &TrackerSlotInCallback);
-  add("iterator", "a new iterator follows one that was finalized before its end",
+  add("iterator", "an iterator is created after another was finalized early",
       {id::cmap_iter_finalize_frees, id::cmap_iter_next_next}, &IteratorSlot);
-  add("connection", "a new connection follows one that was finalized with events pending",
+  add("connection", "a connection is opened after another was finalized with events pending",
       {id::cmap_finalize_handle_not_reused, id::cmap_finalize_no_more_callbacks}, &ConnectionSlot);
 }
 

@@ -84,12 +84,13 @@ void ForkWithOpenConnections(Script& s) {
 
 void AddUnusualClientProperties(std::vector<Property>& out) {
   const size_t first = out.size();
-  AddForEachMode(out, "arguments-last", "a callback reads its arguments after calls of each kind",
-                 CallbackClauses(), &CallsInCallbacks, {.promise = DispatchPromise::kNone});
+  AddForEachMode(out, "arguments-last",
+                 "a callback reads its arguments after making each kind of call", CallbackClauses(),
+                 &CallsInCallbacks, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "high-descriptors", "all descriptors are above 1,024", CallbackClauses(),
                  &HighDescriptors, {.promise = DispatchPromise::kNone});
   PropertyAdder(out, "connections")(
-      "fork", "a child of the client exits while connections are open",
+      "fork", "a child process of the client exits while connections are open",
       {id::cmap_dispatch_one, id::cmap_set_returns, id::cmap_iter_next_next},
       &ForkWithOpenConnections);
   for (size_t i = first; i < out.size(); ++i) {

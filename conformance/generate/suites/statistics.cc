@@ -130,18 +130,18 @@ void TrackConnectionStatistics(Script& s) {
 
 void AddStatisticsProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "statistics");
-  add("listed", "the statistics that the page lists are there, and cannot be changed",
+  add("listed", "the documented statistics exist, and cannot be changed",
       {id::cmap_keys_stats_srp, id::cmap_keys_stats_knet, id::cmap_keys_stats_knet_retries,
        id::cmap_keys_stats_ipcs, id::cmap_keys_stats_read_only, id::undocumented_stats_types},
       &ReadListedStatistics);
-  add("iterated", "an iteration returns the statistics that the page lists",
+  add("iterated", "an iteration returns the documented statistics",
       {id::cmap_keys_stats_srp, id::cmap_keys_stats_knet, id::cmap_keys_stats_ipcs,
        id::cmap_keys_stats_connection, id::cmap_keys_stats_connection_queue_size,
        id::cmap_keys_stats_connection_service_id},
       &IteratedStatistics);
-  add("cleared", "a part of the statistics is cleared by its key", {id::cmap_keys_stats_clear},
-      &ClearStatistics);
-  add("told", "trackers are notified of connections that come and go, and of their count",
+  add("cleared", "setting a stats.clear key clears the corresponding statistics",
+      {id::cmap_keys_stats_clear}, &ClearStatistics);
+  add("told", "trackers are notified when connections open and close, and when their count changes",
       {id::cmap_keys_stats_tracked_key, id::cmap_keys_stats_tracked_prefix},
       &TrackConnectionStatistics);
 }

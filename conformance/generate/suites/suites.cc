@@ -53,7 +53,7 @@ void AddForEachMode(std::vector<Property>& out, std::string_view name, std::stri
     clauses.insert(clauses.end(), row.more.begin(), row.more.end());
     out.push_back({.name = "dispatch/" + row.word + "/" + std::string(name),
                    .clauses = std::move(clauses),
-                   .sentence = DispatchModeName(row.mode) + " where " + std::string(sentence),
+                   .sentence = DispatchModeName(row.mode) + " when " + std::string(sentence),
                    .write = write,
                    .mode = row.mode});
   }

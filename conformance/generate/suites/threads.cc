@@ -187,16 +187,16 @@ void FaultsInSeveralTasks(Script& s) {
 
 void AddThreadProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "threads", TargetNeeds::kTasks);
-  add("one-handle", "several tasks make requests over one handle: some order explains them",
+  add("one-handle", "requests of several tasks on one handle are linearizable",
       {id::cmap_set_returns, id::cmap_get_returns}, &RequestOverSharedHandle);
-  add("one-handle-dispatched", "several tasks make requests and dispatch over one handle",
+  add("one-handle-dispatched", "several tasks make requests and dispatch on one handle",
       {id::cmap_track_add_notify_fn, id::cmap_dispatch_all}, &DispatchOverSharedHandle);
-  add("several-handles", "several tasks, each with a handle of its own",
+  add("several-handles", "several tasks each use their own handle",
       {id::cmap_initialize_returns, id::cmap_track_add_notify_fn}, &CallOverSeparateHandles);
-  add("initialize-at-once", "several tasks make their first connections at once",
+  add("initialize-at-once", "several tasks open their first connections concurrently",
       {id::cmap_initialize_returns}, &InitializeAtOnce);
   add("blocking-beside",
-      "BLOCKING in a task of its own while another changes keys, dispatches and ends tracking",
+      "one task dispatches BLOCKING while another changes keys, dispatches and deletes trackers",
       {id::cmap_dispatch_blocking}, &BlockingInOtherTask);
   add("finalize-beside-one", "a connection is finalized while another task dispatches ONE",
       {id::cmap_finalize_returns, id::undocumented_dispatch_finalize_in_another_task},
@@ -211,18 +211,17 @@ void AddThreadProperties(std::vector<Property>& out) {
       "a connection is finalized while another task dispatches ONE_NONBLOCKING",
       {id::cmap_finalize_returns}, &FinalizeDuringOtherTasksCalls<kDispatchOneNonblocking>);
   const PropertyAdder add_in_one_task(out, "threads", TargetNeeds::kVirtualClock);
-  add_in_one_task("handlers", "a signal's handler makes requests while a call is under way",
+  add_in_one_task("handlers", "a signal handler makes requests while a call is in progress",
                   {id::cmap_set_returns, id::cmap_get_returns}, &CallFromSignalHandler);
 }
 
 void AddFaultProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "faults", TargetNeeds::kVirtualClock);
   const Clauses clauses = {id::cmap_initialize_returns, id::cmap_set_returns};
-  add("one-task",
-      "faults in between: what is seen afterwards is explained by what the calls may have done",
+  add("one-task", "results after a fault are consistent with what the affected calls may have done",
       clauses, &FaultsInOneTask);
   const PropertyAdder add_with_tasks(out, "faults", TargetNeeds::kTasks);
-  add_with_tasks("several-tasks", "faults in between, while several tasks call", clauses,
+  add_with_tasks("several-tasks", "faults are injected while several tasks make calls", clauses,
                  &FaultsInSeveralTasks);
 }
 

@@ -136,36 +136,38 @@ void TrackingServiceGone(Script& s) {
 
 void AddTrackingProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "tracking");
-  add("masks", "each mask reports just the events that it asks for",
+  add("masks", "a tracker reports only the events that its mask selects",
       CallbackClauses({id::cmap_track_add_track_type_add, id::cmap_track_add_track_type_delete,
                        id::cmap_track_add_track_type_modify, id::cmap_track_add_track_type_prefix,
                        id::cmap_track_add_track_type_prefix_never_returned,
                        id::cmap_track_add_key_name, id::undocumented_track_add_empty_track_type,
                        id::undocumented_track_add_null_key}),
       &TrackAnyNameWithAnyMask);
-  add("values", "old and new value of every type and size",
+  add("values", "old and new values of every type and size",
       CallbackClauses({id::cmap_track_add_callback_unset_fields}), &TrackedValues);
-  add("invalid-mask", "a mask with bits that mean nothing", {id::cmap_track_add_invalid_track_type},
+  add("invalid-mask", "a mask with undefined bits", {id::cmap_track_add_invalid_track_type},
       &InvalidMasks);
-  add("null-arguments", "NULL as the function, or as the place for the handle",
+  add("null-arguments", "a NULL callback, or a NULL pointer for the track handle",
       {id::cmap_track_add_invalid_notify_fn, id::undocumented_null_output}, &NullArguments);
-  add("names", "names of all lengths, and ones that no key can have",
+  add("names", "key names of all lengths, and invalid names",
       {id::cmap_track_add_returns, id::cmap_track_add_handle, id::cmap_track_add_cmap_track_handle,
        id::undocumented_track_add_long_key},
       &TrackedNames);
   add("unchanged", "setting a key to its current value reports nothing",
       CallbackClauses({id::cmap_track_add_track_type_modify}), &SetUnchangedValues);
-  add("combined", "several trackers of any mask, notified of what shortcuts, inc and dec change",
+  add("combined",
+      "trackers with various masks report changes by typed setters, cmap_inc and cmap_dec",
       CallbackClauses({id::cmap_track_add_several_times, id::cmap_track_add_several_keys}),
       &SeveralMasksAndChanges);
-  add("deleted", "a deleted tracker reports nothing more",
+  add("deleted", "a deleted tracker reports no further events",
       {id::cmap_track_delete_removes, id::cmap_track_delete_returns, id::cmap_track_delete_handle},
       &DeleteOneTracker);
-  add("deleted-twice", "deleting a deleted tracker", {id::cmap_track_delete_bad_handle},
+  add("deleted-twice", "a tracker is deleted twice", {id::cmap_track_delete_bad_handle},
       &DeleteTrackerTwice);
-  add("deleted-by-invalid-handle", "deleting what is no tracker of this connection",
+  add("deleted-by-invalid-handle",
+      "cmap_track_delete with a track handle that does not belong to the connection",
       {id::cmap_track_delete_bad_handle}, &DeleteTrackerWithInvalidHandle);
-  add("service-gone", "adding and deleting trackers where the service was killed",
+  add("service-gone", "adding and deleting trackers after the service was killed",
       {id::cmap_track_add_errors_CS_ERR_LIBRARY, id::cmap_track_delete_errors_CS_ERR_LIBRARY},
       &TrackingServiceGone);
 }

@@ -115,26 +115,26 @@ Clauses ClausesOfEachShortcut(std::string_view page, Clauses more) {
 
 void AddTypedProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "typed");
-  add("round-trip", "each function for one type stores and gives that type",
+  add("round-trip", "each typed setter and getter stores and returns its type",
       ClausesOfEachShortcut(
           "cmap_set", ClausesOfEachShortcut("cmap_get", {id::cmap_get_value, id::cmap_get_not_exist,
                                                          id::cmap_get_shortcuts_other_type})),
       &TypedRoundTrip);
-  add("every-byte", "numbers and texts of which every byte counts",
+  add("every-byte", "every byte of a number or string is preserved",
       ClausesOfEachShortcut("cmap_set", ClausesOfEachShortcut("cmap_get", {id::cmap_set_returns,
                                                                            id::cmap_get_value})),
       &RoundTripBytePatterns);
-  add("every-pair", "a key of each type, got by the function for each other",
+  add("every-pair", "a key of each type is read with the typed getter of every other type",
       ClausesOfEachShortcut(
           "cmap_get", {id::cmap_get_shortcuts_other_type, id::cmap_get_shortcuts_string_allocated}),
       &GetWithEveryShortcut);
-  add("arguments", "NULL and names that no key has, in the functions for one type",
+  add("arguments", "typed setters and getters with NULL arguments and invalid key names",
       {id::cmap_set_unspecified, id::cmap_get_unspecified, id::cmap_set_key_length,
        id::undocumented_looked_up_name},
       &TypedArguments);
-  add("null-output", "NULL as the place for the value", {id::undocumented_null_output}, &NullOutput,
-      false);
-  add("service-gone", "the functions for one type where the service was killed",
+  add("null-output", "a NULL output pointer for the value", {id::undocumented_null_output},
+      &NullOutput, false);
+  add("service-gone", "typed setters and getters after the service was killed",
       {id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_get_errors_CS_ERR_LIBRARY}, &TypedServiceGone);
 }
 

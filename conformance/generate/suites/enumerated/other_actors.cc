@@ -168,14 +168,15 @@ Plans PlansChangingStateInOtherThread(const GenerateOptions& options) {
 
 void AddOtherActors(std::vector<Property>& out) {
   PropertyAdder(out, "enumerated/actors")(
-      "doubled-trackers", "each tracker has a twin and an idle neighbour",
+      "doubled-trackers", "each tracker is added twice, with a tracker of an unused key in between",
       CallbackClauses({id::cmap_track_add_several_times}), nullptr)
       .small_plans = &actors::DoubledTrackers;
   const PropertyAdder add(out, "enumerated/actors", TargetNeeds::kTasks);
   const Clauses clauses = {id::cmap_get_returns, id::cmap_dispatch_all};
-  add("moved-calls", "every other call is made by another thread", clauses, nullptr).small_plans =
+  add("moved-calls", "every second call is made by another thread", clauses, nullptr).small_plans =
       &actors::PlansWithAlternateCallsInThreads;
-  add("ended-thread", "the thread that has connected ends before the other calls", clauses, nullptr)
+  add("ended-thread", "the thread that opened the connection exits before the other calls are made",
+      clauses, nullptr)
       .small_plans = &actors::PlansConnectingInEndedThread;
   add("changed-state", "a thread sees what another thread has changed in a connection",
       {id::cmap_context_get_returns_context, id::cmap_get_value}, nullptr)

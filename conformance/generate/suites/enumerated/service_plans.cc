@@ -303,24 +303,27 @@ void AddServicePlans(std::vector<Property>& out) {
     property.small_plans = plans;
     return property;
   };
-  add("iteration", "each kind of change comes at each position of an iterator",
+  add("iteration", "each kind of change is made at each position of an iterator",
       {id::cmap_iter_next_next, id::cmap_iter_init_iterates}, &of_service::ChangedConfiguration);
-  add("iteration-of-statistics", "a client comes, leaves or clears at each position of an iterator",
+  add("iteration-of-statistics",
+      "a client connects, disconnects or clears the statistics at each position of an iterator",
       {id::cmap_iter_next_returns}, &of_service::ChangedStatistics);
-  add("names", "each function gets names with each byte",
+  add("names", "each function is passed names that contain each byte value",
       {id::cmap_set_returns, id::cmap_set_key_characters}, &of_service::KeyNamePlans);
-  add("values", "each function gets texts with each byte, and with their NUL",
+  add("values",
+      "each function is passed strings with each byte value, and with their terminating NUL",
       {id::cmap_set_returns, id::cmap_get_value}, &of_service::ValuePlans);
   add("listed-keys", "each key that an iteration returns can be read", {id::cmap_get_value},
       &of_service::KeyListingPlans);
-  add("connection-counters", "the counters of a connection follow its requests and events",
+  add("connection-counters", "the counters of a connection match its requests and events",
       {id::cmap_keys_stats_connection}, &of_service::ConnectionCounterPlans);
-  add("without-knet", "a corosync without knet lists, reads and clears its keys",
+  add("without-knet", "keys can be listed, read and cleared on a corosync without knet",
       {id::cmap_get_value}, &of_service::PlansWithoutKnet)
       .is_optional = true;
-  add("silent-client", "another client is served while one is silent at each place",
+  add("silent-client",
+      "the service keeps serving other clients while one client stalls at each point",
       {id::cmap_initialize_returns, id::cmap_set_returns}, &of_service::SilentClientPlans);
-  add("backlog", "none of 20,000 pending events is lost, and none of 5,000 in a day",
+  add("backlog", "no event is lost if 20,000 are pending, or if 5,000 stay pending for a day",
       CallbackClauses({id::cmap_dispatch_blocking}), &of_service::BacklogPlans);
 }
 

@@ -318,13 +318,13 @@ std::vector<SmallPlan> RequestPlans(const Request& request, const GenerateOption
 
 void AddSmallPlans(std::vector<Property>& out) {
   const size_t first = out.size();
-  AddForEachMode(out, "enumerated", "each fault is injected at each place", {}, nullptr);
+  AddForEachMode(out, "enumerated", "each fault is injected at each fault point", {}, nullptr);
   for (Property& property : std::span(out).subspan(first)) {
     property.small_plans = std::bind_front(&small::DispatchPlans, property.mode);
   }
   const PropertyAdder add(out, "enumerated");
   for (const small::Request& request : small::Requests()) {
-    add(request.name, "each fault is injected at each place of " + request.function,
+    add(request.name, "each fault is injected at each fault point of " + request.function,
         {request.function + ".returns"}, nullptr)
         .small_plans = std::bind_front(&small::RequestPlans, request);
   }
@@ -337,7 +337,7 @@ const std::vector<Property>& DispatchCodeProperties() {
     std::vector<Property> all;
     for (const std::string_view code : kDispatchErrorCodes) {
       const size_t first = all.size();
-      suite::AddForEachMode(all, code, "the cause of " + std::string(code) + " arises",
+      suite::AddForEachMode(all, code, "a fault causes " + std::string(code),
                             {std::string(kDispatchErrorClauses).append(code)}, nullptr);
       for (Property& property : std::span(all).subspan(first)) {
         property.small_plans = std::bind_front(&suite::small::PlansOfCode, property.mode, code);

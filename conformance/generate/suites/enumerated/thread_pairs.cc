@@ -289,15 +289,15 @@ void AddThreadPairs(std::vector<Property>& out) {
       {std::bind_front(&pairs::AddCallDuringWaitForService, FaultKind::kServiceAcceptDelay,
                        pairs::Steps{Initialize(pairs::kNew + 1)})},
       1);
-  add("ended", "has ended", {&pairs::AddCallAfterThreadEnded}, 1);
-  adder("lockstep", "two threads take turns at each copy of memory",
+  add("ended", "has exited", {&pairs::AddCallAfterThreadEnded}, 1);
+  adder("lockstep", "two threads alternate at each memory copy",
         {id::cmap_get_returns, id::cmap_set_returns}, nullptr)
       .small_plans = &pairs::LockstepPlans;
   PropertyAdder(out, "enumerated")("signal-in-wait", "a signal is handled while a call waits",
                                    {id::undocumented_process_signal_in_wait}, nullptr)
       .small_plans = &pairs::SignalsInWaits;
   PropertyAdder(out, "enumerated")(
-      "death-under-signals", "a call sees the death of the service under periodic signals",
+      "death-under-signals", "a call detects that the service died, despite periodic signals",
       {id::cmap_get_errors_CS_ERR_LIBRARY, id::cmap_dispatch_errors_CS_ERR_LIBRARY}, nullptr)
       .small_plans = &pairs::DeathsUnderSignals;
 }

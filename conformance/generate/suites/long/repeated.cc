@@ -306,37 +306,41 @@ void MakeCallsDuringBacklog(Script& s) {
 void AddLongProperties(std::vector<Property>& out) {
   const size_t first = out.size();
   const PropertyAdder add(out, "long", TargetNeeds::kVirtualClock);
-  add("connections", "hundreds of connections come and go beside an old one",
+  add("connections", "hundreds of connections are opened and closed while an old one stays open",
       {id::cmap_initialize_returns, id::cmap_finalize_handle_not_reused}, &RepeatConnections);
-  add("connections-without-service", "a connection works after hundreds that found no service",
+  add("connections-without-service",
+      "a connection works after hundreds of attempts that found no service",
       {id::cmap_initialize_returns, id::cmap_initialize_errors_CS_ERR_LIBRARY},
       &ConnectionsWithoutService);
-  add("refused-connections", "the service refuses hundreds of connections beside an old one",
+  add("refused-connections",
+      "the service refuses hundreds of connections while an old one stays open",
       {id::cmap_initialize_returns}, &RefusedConnections);
-  add("trackers", "hundreds of trackers come and go beside an old one",
+  add("trackers", "hundreds of trackers are added and deleted while an old one stays in use",
       CallbackClauses({id::cmap_track_add_returns, id::cmap_track_delete_bad_handle}),
       &RepeatTrackers);
-  add("iterators", "hundreds of iterators come and go beside an old one",
+  add("iterators", "hundreds of iterators are created and finalized while an old one stays in use",
       {id::cmap_iter_init_returns, id::cmap_iter_next_next}, &RepeatIterators);
-  add("keys", "a key is set, counted, read and deleted hundreds of times",
+  add("keys", "a key is set, incremented, read and deleted hundreds of times",
       {id::cmap_set_returns, id::cmap_get_value, id::cmap_delete_returns}, &RepeatSetAndDelete);
-  add("requests", "hundreds of requests of each kind leave the process and its memory as they were",
+  add("requests",
+      "hundreds of requests of each kind leave the process state and memory use unchanged",
       {id::undocumented_memory_in_use, id::undocumented_process_signals,
        id::undocumented_process_descriptors, id::undocumented_process_settings},
       &RepeatRequests, /*live=*/false);
-  add("changes/one", "hundreds of dispatches of ONE get an event each", {id::cmap_dispatch_one},
-      &RepeatChanges)
+  add("changes/one", "hundreds of dispatches in mode ONE each deliver an event",
+      {id::cmap_dispatch_one}, &RepeatChanges)
       .mode = kDispatchOne;
-  add("changes/one-nonblocking", "hundreds of dispatches of ONE_NONBLOCKING get an event each",
+  add("changes/one-nonblocking",
+      "hundreds of dispatches in mode ONE_NONBLOCKING each deliver an event",
       {id::cmap_dispatch_one_nonblocking}, &RepeatChanges, /*live=*/false)
       .mode = kDispatchOneNonblocking;
-  add("signals", "hundreds of signals come in one wait",
+  add("signals", "hundreds of signals arrive while one call waits",
       {id::cmap_dispatch_one, id::cmap_get_returns, id::cmap_initialize_returns,
        id::undocumented_process_signal_in_wait},
       &RepeatSignals);
-  add("events", "one connection gets 70,000 events", CallbackClauses({id::cmap_dispatch_blocking}),
-      &DispatchLongEventChain, /*live=*/false);
-  add("backlog", "no request loses any of up to 5,000 pending events",
+  add("events", "one connection receives 70,000 events",
+      CallbackClauses({id::cmap_dispatch_blocking}), &DispatchLongEventChain, /*live=*/false);
+  add("backlog", "no event is lost if requests are made while up to 5,000 events are pending",
       CallbackClauses({id::cmap_dispatch_blocking}), &MakeCallsDuringBacklog);
   for (size_t i = first; i < out.size(); ++i) {
     out[i].table = 3;
