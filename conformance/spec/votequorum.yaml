@@ -6,7 +6,8 @@ clauses:
     place: 'OVERVIEW'
     judged_as: [votequorum.minority]
     text: >-
-      The service is optional, and prevents split brain: two partitions that both go on.
+      The service is optional, and prevents split brain, in which two partitions both keep
+      operating.
     each:
       - $n: 1
         sentence: 'The votequorum service is ... the corosync project.'
@@ -23,7 +24,8 @@ clauses:
   - id: votequorum.consistent.$n
     place: 'OVERVIEW'
     not_judged: >-
-      It is a condition. If the nodes differ, the model says nothing.
+      This is a precondition. If the nodes have different settings, cmapsim's model predicts
+      nothing.
     text: >-
       All nodes must have the same settings.
     each:
@@ -46,7 +48,7 @@ clauses:
     place: 'OVERVIEW'
     judged_as: [votequorum.majority, votequorum.minority]
     text: >-
-      The expected votes are the sum of those in the nodelist.
+      The expected votes are the sum of the votes in the nodelist.
     each:
       - $n: 1
         sentence: 'votequorum requires an expected_votes ... in two ways.'
@@ -59,20 +61,21 @@ clauses:
     sentence: 'Lack of both will disable votequorum.'
     sha256: 3f892b9f26ffae70923f1f291c9e45c86ee3d2558a34d511ed08fd9dd579556e
     not_judged: >-
-      Each cluster of a plan has a nodelist.
+      Every cluster in a plan has a nodelist.
     text: >-
-      Without a nodelist and expected_votes there is no votequorum.
+      votequorum is disabled if there is neither a nodelist nor expected_votes.
   - id: votequorum.override
     place: 'OVERVIEW'
     sentence: 'If both are present ... from the nodelist.'
     sha256: d518ae52cfba09f308b6bb42abf216b54c30a424be4830c04b657701ecc56c1d
     text: >-
-      If the file has expected_votes, that number counts in place of the sum of the nodelist.
+      If corosync.conf sets expected_votes, that number overrides the sum of the votes in the
+      nodelist.
   - id: votequorum.two_nodes.$n
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.minority]
     text: >-
-      Unless two_node is set, one of two nodes is not quorate.
+      Unless two_node is set, a single node of a two-node cluster is not quorate.
     each:
       - $n: 1
         sentence: 'Enables two node cluster operations (default: 0).'
@@ -94,7 +97,7 @@ clauses:
     sentence: 'Enabling two_node: 1, quorum ... artificially to 1.'
     sha256: f10472c0cf2b16301b871a4c4df6a37e022e9bcbe2020b441cdda2f495bde92c
     text: >-
-      With two_node, one of two nodes is quorate.
+      With two_node, a single node of a two-node cluster is quorate.
   - id: votequorum.two_node_waits.$n
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.wait_for_all, votequorum.two_node]
@@ -118,7 +121,7 @@ clauses:
     sentence: 'The general behaviour of ... soon as possible.'
     sha256: c6181b9fb51d292324e80363fe1d5f8603b44eede079b12f0f7d17cd5e7322f2
     text: >-
-      A partition with more than half of the expected votes is quorate at once.
+      A partition with more than half of the expected votes is quorate immediately.
   - id: votequorum.eight_nodes.$n
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.majority, votequorum.minority]
@@ -145,8 +148,8 @@ clauses:
     sentence: 'When WFA is enabled, ... the same time.'
     sha256: 8eebd41d7cd78e603204049b97bb7e884f8ca421b28db0b67d8dc75ae0466fc8
     text: >-
-      With wait_for_all, nodes that have started are not quorate before they have seen all nodes
-      together, or have met a node that had.
+      With wait_for_all, a newly started node is not quorate until it has seen all nodes at the same
+      time, or has joined a node that has seen them.
   - id: votequorum.waiting.$n
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.wait_for_all, votequorum.majority]
@@ -166,9 +169,9 @@ clauses:
   - id: votequorum.combine.$n
     place: 'SPECIAL FEATURES'
     not_judged: >-
-      It is advice. Without wait_for_all, two quorate partitions are only a remark.
+      This is advice. Without wait_for_all, two quorate partitions are reported only as a remark.
     text: >-
-      last_man_standing should go with wait_for_all.
+      last_man_standing should be combined with wait_for_all.
     each:
       - $n: 1
         sentence: 'It is very useful ... last_man_standing (see below).'
@@ -180,8 +183,8 @@ clauses:
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.minority]
     text: >-
-      The expected votes stay as they are, unless last_man_standing is set and its window, by
-      default 10 s, has passed.
+      The expected votes do not change, unless last_man_standing is set and its window (10 s by
+      default) has passed.
     each:
       - $n: 1
         sentence: 'Enables Last Man Standing (LMS) feature (default: 0).'
@@ -197,8 +200,8 @@ clauses:
     sentence: '3) after last_man_standing_window timer ... quorum are recalculated.'
     sha256: bcfdecc1b200255836980550e37a0f2ce2ba01f36b50d14005374de05230f89d
     text: >-
-      When a quorate partition has lost nodes and the window has passed, it expects only its own
-      votes.
+      When a quorate partition has lost nodes and the window has passed, the expected votes drop to
+      the votes of that partition.
   - id: votequorum.cascade.$n
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.last_man_standing]
@@ -255,9 +258,10 @@ clauses:
     sentence: 'LMS does not work ... must vote 1.'
     sha256: e445ef021a79fdb2aa78a7676a61d2c235afee4c909a97ca68e95179b5fcba4a
     not_judged: >-
-      With other votes, the model does not demand that the expected ones decrease.
+      If the nodes have other numbers of votes, cmapsim's model does not require the expected votes
+      to decrease.
     text: >-
-      last_man_standing needs one vote for each node.
+      last_man_standing requires each node to have one vote.
   - id: votequorum.device.$n
     place: 'SPECIAL FEATURES'
     not_judged: >-
@@ -291,8 +295,8 @@ clauses:
     sentence: 'By default the cluster ... will remain quorate.'
     sha256: 877ffdaa87d5ded05eeb9ea96541ed7d16b963f37b777b5512d63eff9548b555
     text: >-
-      With auto_tie_breaker, the half that has the tie breaker stays quorate. By default that is
-      the lowest node.
+      With auto_tie_breaker, the half that contains the tie breaker stays quorate. By default, that
+      is the node with the lowest id.
   - id: votequorum.tie_loser
     place: 'SPECIAL FEATURES'
     sentence: 'The other nodes will be inquorate.'
@@ -303,8 +307,8 @@ clauses:
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.tie_breaker, votequorum.tie_loser]
     text: >-
-      The tie breaker can be the highest node, or the first one of a list that was a member before
-      the split.
+      The tie breaker can also be the node with the highest id, or the first node in a list that was
+      a member before the split.
     each:
       - $n: 1
         sentence: 'This behaviour can be changed by also specifying'
@@ -328,7 +332,7 @@ clauses:
     place: 'SPECIAL FEATURES'
     judged_as: [votequorum.never_decreases]
     text: >-
-      The expected votes grow to those of all members.
+      The expected votes increase to the total votes of all members.
     each:
       - $n: 1
         sentence: '1) N node cluster ... higher than 3)'
@@ -354,11 +358,12 @@ clauses:
   - id: votequorum.downscale.$n
     place: 'SPECIAL FEATURES'
     not_judged: >-
-      The page calls the feature incomplete. After such a leave the model says nothing, until the
-      expected votes are together again. It does judge that no other loss lowers them.
+      The manual page calls the feature incomplete. After a node leaves in this way, cmapsim's model
+      predicts nothing until all expected votes are present again. It does check that no other loss
+      of a node lowers them.
     text: >-
-      With allow_downscale, a node that leaves in good order lowers the expected votes, but not
-      below those of the file.
+      With allow_downscale, a node that leaves cleanly lowers the expected votes, but not below the
+      number in corosync.conf.
     each:
       - $n: 1
         sentence: 'Enables allow downscale (AD) feature (default: 0).'
@@ -378,11 +383,11 @@ clauses:
   - id: votequorum.tracking.$n
     place: 'SPECIAL FEATURES'
     not_judged: >-
-      The model allows a node that starts to expect anything from the votes of its file to the
-      most that the cluster has had.
+      cmapsim's model lets a starting node expect anything from the votes in its corosync.conf up to
+      the most votes that the cluster has had.
     text: >-
-      With expected_votes_tracking, a node that starts expects at least the most votes that it has
-      ever expected.
+      With expected_votes_tracking, a starting node expects at least the highest number of votes
+      that it has ever expected.
     each:
       - $n: 1
         sentence: 'allow_downscale implicitly enabled EVT (see below).'
@@ -413,7 +418,7 @@ clauses:
     place: 'VARIOUS NOTES'
     judged_as: [votequorum.majority, votequorum.minority]
     text: >-
-      quorum_votes in the nodelist gives a node its votes.
+      quorum_votes in the nodelist sets a node's number of votes.
     each:
       - $n: 1
         sentence: '* In order to ... are two options:'

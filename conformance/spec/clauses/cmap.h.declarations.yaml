@@ -5,14 +5,14 @@ clauses:
     place: 'declaration of $function'
     offered: $function
     text: >-
-      The library exports $function. It takes $arguments and returns a cs_error_t.
+      The library exports $function, which takes $arguments and returns a cs_error_t.
     each:
       - $function: cmap_initialize
-        $arguments: a place for a handle
+        $arguments: a pointer to a handle
         sentence: 'extern cs_error_t ... *handle);'
         sha256: 2d48512a07e50513ba1bda473931d28ffab930a9a2e3cddb15459ecab9bcf470
       - $function: cmap_initialize_map
-        $arguments: a place for a handle and a map
+        $arguments: a pointer to a handle, and a map
         sentence: 'extern cs_error_t cmap_initialize_map ... *handle, cmap_map_t map);'
         sha256: b8713c2365b692dce942e71bc0ed9007bb1f3fbc4d8302133d9275dae9eef996
       - $function: cmap_finalize
@@ -20,7 +20,7 @@ clauses:
         sentence: 'extern cs_error_t ... handle);'
         sha256: dc99062d049d1e298ee9018c07677ee32b7cdb34f3166564b5d7f817a34bb741
       - $function: cmap_fd_get
-        $arguments: a handle and a place for a descriptor
+        $arguments: a handle and a pointer to a descriptor
         sentence: 'extern cs_error_t cmap_fd_get ... handle, int *fd);'
         sha256: e96b248a5f74a1d15b8228d00b3c284cb48e438293074efcd3401639e492bf70
       - $function: cmap_dispatch
@@ -28,7 +28,7 @@ clauses:
         sentence: 'extern cs_error_t cmap_dispatch ... handle, cs_dispatch_flags_t dispatch_types);'
         sha256: b1e6a46440f9fc32c56ad274fa5b7ea42689899c285d37af01102b3ac53ef02e
       - $function: cmap_context_get
-        $arguments: a handle and a place for a pointer to const
+        $arguments: a handle and the address of a pointer to const
         sentence: 'extern cs_error_t cmap_context_get ... const void **context);'
         sha256: b3327a98789675282092d3fd1ff7bcde848a0cf3cbaf152ab83c322bb6392c79
       - $function: cmap_context_set
@@ -88,7 +88,7 @@ clauses:
         sentence: 'extern cs_error_t ... *key_name);'
         sha256: 951b80a7d39abe1e624f7bb4c21c1831cec3e86fd8ddd1d376b8ffa0598d3a14
       - $function: cmap_get
-        $arguments: a handle, a key, a buffer, and places for a size and a type
+        $arguments: a handle, a key, a buffer, and pointers to a size and a type
         sentence: 'extern cs_error_t cmap_get( ... *value_len, cmap_value_types_t *type);'
         sha256: 9a628c05d4312b43801dca0a1004268c9f3b5dd97181f66c98ab2c0a75d8b1b4
       - $function: cmap_get_int8
@@ -132,7 +132,7 @@ clauses:
         sentence: 'extern cs_error_t cmap_get_double(cmap_handle_t ... *key_name, double *dbl);'
         sha256: 17da7f8b1bb2e9494bdae6e3f0ee7616ebbf7820c2df64f577fa6629dc0f65de
       - $function: cmap_get_string
-        $arguments: a handle, a key and a place for a pointer to char
+        $arguments: a handle, a key and the address of a pointer to char
         sentence: 'extern cs_error_t cmap_get_string(cmap_handle_t ... *key_name, char **str);'
         sha256: 04c2c2b5d8976ec594db5857223166fa26d0fef80e24e672875a0a77349a96f0
       - $function: cmap_inc
@@ -144,23 +144,24 @@ clauses:
         sentence: 'extern cs_error_t ... *key_name);'
         sha256: 31a8b174240563c501bc684181d7f6d755fe7ee029e7515e0702b92e0094c4b4
       - $function: cmap_iter_init
-        $arguments: a handle, a prefix and a place for an iterator's handle
+        $arguments: a handle, a prefix and a pointer to an iterator handle
         sentence: 'extern cs_error_t cmap_iter_init(cmap_handle_t ... *prefix, cmap_iter_handle_t *cmap_iter_handle);'
         sha256: c55c344e44fbebd9da703073bf87bdee2920e567f14ba87f6459da93a07dfa1f
       - $function: cmap_iter_next
-        $arguments: both handles, a buffer of characters, and places for a size and a type
+        $arguments: >-
+          a handle, an iterator handle, a character buffer, and pointers to a size and a type
         sentence: 'extern cs_error_t cmap_iter_next( ... *value_len, cmap_value_types_t *type);'
         sha256: 992cec887ff22743e0be7c9fc1d276c59e11681bd6665a22f70b526805759556
       - $function: cmap_iter_finalize
-        $arguments: both handles
+        $arguments: a connection handle and the handle to release
         sentence: 'extern cs_error_t ... iter_handle);'
         sha256: 6df37498454321f88664047e5f504a9ff4047cb9d4444c28bdde557e2f4bc06b
       - $function: cmap_track_add
-        $arguments: a handle, a key, a mask of 32 bits, a function, user data and a place for a
-          tracker's handle
+        $arguments: a handle, a key, a 32-bit mask, a callback, user data and a pointer to a track
+          handle
         sentence: 'extern cs_error_t cmap_track_add( ... *user_data, cmap_track_handle_t *cmap_track_handle);'
         sha256: fe9b2d99496099b09d7ab08adbcd3f5f113c0404af4431860f8a4d71b5f40910
       - $function: cmap_track_delete
-        $arguments: both handles
+        $arguments: a connection handle and the handle to release
         sentence: 'extern cs_error_t ... track_handle);'
         sha256: 9622ce5463c37f6ad70db2b55f55844f6186769682272c90dfc78519d11ff25a

@@ -5,72 +5,72 @@ clauses:
     place: 'comment on cmap_handle_t'
     sentence: 'Handle for ... connection'
     sha256: 850ea53e169c4e130825fd119b3d31ee51d1ac24c8d8739e2784bbf2df59605c
-    not_judged: 'A compiler sees how a C type is defined. A run does not.'
+    not_judged: 'The definition of a C type is visible to a compiler, but not at run time.'
     text: >-
       A connection has a handle of this type.
   - id: cmap.h.cmap_handle_t.type
     place: 'declaration of cmap_handle_t'
     sentence: 'typedef uint64_t cmap_handle_t;'
     sha256: 727dd95051852d2908281b3b66d6da6137a17dfa3ace4dcf3c13223e229e18c2
-    not_judged: 'A compiler sees how a C type is defined. A run does not.'
+    not_judged: 'The definition of a C type is visible to a compiler, but not at run time.'
     text: >-
-      It is an unsigned integer of 64 bits.
+      The type is an unsigned 64-bit integer.
   - id: cmap.h.cmap_iter_handle_t
     place: 'comment on cmap_iter_handle_t'
     sentence: 'Handle for cmap iterator'
     sha256: 77444bd73ed14c45dda01cd050daa389846e0552ba60c6d9e37841d54266b2be
-    not_judged: 'A compiler sees how a C type is defined. A run does not.'
+    not_judged: 'The definition of a C type is visible to a compiler, but not at run time.'
     text: >-
       An iterator has a handle of this type.
   - id: cmap.h.cmap_iter_handle_t.type
     place: 'declaration of cmap_iter_handle_t'
     sentence: 'typedef uint64_t cmap_iter_handle_t;'
     sha256: 7e201067f7e70b841c5fe9a3982a34340273dd81c9e40d0fc0ebf302d208a58e
-    not_judged: 'A compiler sees how a C type is defined. A run does not.'
+    not_judged: 'The definition of a C type is visible to a compiler, but not at run time.'
     text: >-
-      It is an unsigned integer of 64 bits.
+      The type is an unsigned 64-bit integer.
   - id: cmap.h.cmap_track_handle_t
     place: 'comment on cmap_track_handle_t'
     sentence: 'Handle for ... function'
     sha256: c82d1f078070a3b99261ad99d23c6960fdd742d5db2f2f9bab172c0d76bc8e6f
-    not_judged: 'A compiler sees how a C type is defined. A run does not.'
+    not_judged: 'The definition of a C type is visible to a compiler, but not at run time.'
     text: >-
       A tracker has a handle of this type.
   - id: cmap.h.cmap_track_handle_t.type
     place: 'declaration of cmap_track_handle_t'
     sentence: 'typedef uint64_t cmap_track_handle_t;'
     sha256: 92fafa510eb758cc2c9e33d08424d93b11c2ad6d9f3ae8091d46232b2bd3289e
-    not_judged: 'A compiler sees how a C type is defined. A run does not.'
+    not_judged: 'The definition of a C type is visible to a compiler, but not at run time.'
     text: >-
-      It is an unsigned integer of 64 bits.
+      The type is an unsigned 64-bit integer.
   - id: cmap.h.CMAP_KEYNAME_MAXLEN
     place: 'comment on CMAP_KEYNAME_MAXLEN'
     sentence: 'Maximum length ... cmap'
     sha256: f0f465730cfed1a3bb5faef17c5b723b7ed96d3f716b5e4f1caaae20917b3caf
     judged_as: [cmap_set.key_length]
     text: >-
-      No key of the map is longer than this.
+      This constant is the maximum length of a key name.
   - id: cmap.h.CMAP_KEYNAME_MAXLEN.number
     place: 'declaration of CMAP_KEYNAME_MAXLEN'
     sentence: '#define CMAP_KEYNAME_MAXLEN 255'
     sha256: a36282ab62f799e0fce9b22e12f71da794f5f89a53f984ad4f067b7b70dec6e9
     judged_as: [cmap_set.key_length, cmap_set.key_limits]
     text: >-
-      It is 255.
+      The maximum length of a key name is 255.
   - id: cmap.h.CMAP_KEYNAME_MINLEN
     place: 'comment on CMAP_KEYNAME_MINLEN'
     sentence: 'Minumum length ... cmap'
     sha256: 2b15d448ff40e89d51ec57e55f736e6e7c15e0119bcaccc26f3c639f359ba980
     judged_as: [cmap_set.key_length]
     text: >-
-      No key of the map is shorter than this.
+      This constant is the minimum length of a key name.
   - id: cmap.h.CMAP_KEYNAME_MINLEN.number
     place: 'declaration of CMAP_KEYNAME_MINLEN'
     sentence: '#define CMAP_KEYNAME_MINLEN 3'
     sha256: 44a930785c091629dbb7a0ae0c3337a807de21026656b28a95f2940adfeb6f0c
     judged_as: [cmap_set.key_length, cmap_set.key_limits]
     text: >-
-      It is 3.
+      The minimum length of a key name is 3.
   - id: cmap.h.track_values
     place: 'comment on CMAP_TRACK_ADD'
     sentence: 'Tracking values.'
@@ -79,7 +79,7 @@ clauses:
     judged_as: [cmap_track_add.track_type.add, cmap_track_add.track_type.delete,
       cmap_track_add.track_type.modify, cmap_track_add.track_type.prefix]
     text: >-
-      The numbers after this comment are for tracking.
+      The constants after this comment are the tracking flags.
   - id: cmap.h.CMAP_TRACK_ADD.number
     place: 'declaration of CMAP_TRACK_ADD'
     sentence: '#define CMAP_TRACK_ADD 4'
@@ -107,22 +107,22 @@ clauses:
     sha256: 649c2327bea2e370214dd63bcb4173fd499db8c508cee55cbff3191113f05343
     judged_as: [cmap_track_add.track_type.prefix]
     text: >-
-      With this bit the tracker tracks all keys that begin with the name, and not only the
-      key of that name.
+      With this bit, the tracker tracks all keys that begin with the name, and not only the key with
+      exactly that name.
   - id: cmap.h.CMAP_TRACK_PREFIX.never_returned
     place: 'comment on CMAP_TRACK_PREFIX'
     sentence: 'This value is ... in adding track'
     sha256: b987b55e3cbf84e14ca1fcd7eadefdce1bb091ec0f6ad0fca57b87f38949a413
     judged_as: [cmap_track_add.track_type.prefix_never_returned]
     text: >-
-      A callback never gets this bit. Only cmap_track_add takes it.
+      This bit is never passed to a callback. It is only an input to cmap_track_add.
   - id: cmap.h.CMAP_TRACK_PREFIX.number
     place: 'declaration of CMAP_TRACK_PREFIX'
     sentence: '#define CMAP_TRACK_PREFIX 8'
     sha256: c29aa3d55fc0ca457a09136f456e238d075b087a7e60a685d30fdb351e330a22
     judged_as: [cmap_track_add.track_type.prefix]
     text: >-
-      The bit is 8.
+      The prefix bit is 8.
   - id: cmap.h.cmap_value_types_t
     place: 'comment on cmap_value_types_t'
     sentence: 'Possible types of value.'
@@ -139,7 +139,7 @@ clauses:
     sha256: 188033c4ac365b0ebf6eddb65e1ff5690db50157bc2064dd9affe4198418820d
     judged_as: [cmap_get.types.binary, cmap_set.types.binary]
     text: >-
-      A binary value is its bytes, as many as its length says. No zero byte follows them.
+      A binary value consists of exactly as many bytes as its length, and is not NUL-terminated.
   - id: cmap.h.cmap_value_types_t.numbers
     place: 'declaration of cmap_value_types_t'
     sentence: 'typedef enum { ... 12, } cmap_value_types_t;'
@@ -149,7 +149,7 @@ clauses:
       cmap_get.types.uint64, cmap_get.types.float, cmap_get.types.double, cmap_get.types.string,
       cmap_get.types.binary]
     text: >-
-      The twelve types have the numbers 1 to 12, in the order in which the pages list them.
+      The twelve types are numbered 1 to 12, in the order in which the manual pages list them.
   - id: cmap.h.cmap_map_t.numbers
     place: 'declaration of cmap_map_t'
     sentence: 'typedef enum { ... 1, } cmap_map_t;'
@@ -163,21 +163,22 @@ clauses:
     sha256: 3f5e652e966acc769cd4342df062754049d8022b25c2d5ecd0aaa60ff7209d20
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
-      A callback gets the new and the old value in this structure.
+      A callback receives the new and the old value in this structure.
   - id: cmap.h.cmap_notify_value.fields
     place: 'comment on cmap_notify_value'
     sentence: 'It contains type ... value of key'
     sha256: d8dee875323105309bf418d80cfbc20bcf4e784cce44d40cedf2ce992371e1b2
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
-      It holds the value's type and length and a pointer to the value.
+      The structure holds the value's type, its length and a pointer to its data.
   - id: cmap.h.cmap_notify_value.type
     place: 'declaration of cmap_notify_value'
     sentence: 'struct cmap_notify_value { ... void *data; };'
     sha256: c49c6abbf5c5dd4ee6eb9de80e895e9b5dd3700cfac8e8217133e602b2262777
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
-      Its fields are the type, the length as a size_t and a pointer to const, in this order.
+      The structure's fields are, in this order, the type, the length as a size_t, and a pointer to
+      const.
   - id: cmap.h.cmap_notify_fn_t
     place: 'comment on cmap_notify_fn_t'
     sentence: 'Prototype for ... function.'
@@ -196,16 +197,16 @@ clauses:
       cmap_track_add.callback.new_value, cmap_track_add.callback.old_value,
       cmap_track_add.callback.unset_fields]
     text: >-
-      A callback gets the event, the key that changed, and the new and the old value. For
-      a new key the old value is zeroed. For a deleted key the new value is zeroed. The
-      type of a zeroed value is 0, which is none of the types.
+      A callback receives the event, the key that changed, and the new and the old value. For a new
+      key, the old value is zeroed. For a deleted key, the new value is zeroed. A zeroed value has
+      type 0, which is not a valid type.
   - id: cmap.h.cmap_notify_fn_t.user_data
     place: 'comment on cmap_notify_fn_t'
     sentence: 'user_data are ... tracking.'
     sha256: 0e388c1f524df69b9548b9751dfa545505303f5f722296eb1c3d607310d98f79
     judged_as: [cmap_track_add.user_data]
     text: >-
-      The user data are those that the caller gave to cmap_track_add.
+      The user data is the pointer that the caller passed to cmap_track_add.
   - id: cmap.h.cmap_notify_fn_t.type
     place: 'declaration of cmap_notify_fn_t'
     sentence: 'typedef void (*cmap_notify_fn_t) ... old_value, void *user_data);'
@@ -215,5 +216,5 @@ clauses:
       cmap_track_add.callback.new_value, cmap_track_add.callback.old_value,
       cmap_track_add.user_data]
     text: >-
-      A callback takes both handles, the event, the key, both values and the user data, and
-      returns nothing.
+      A callback takes the connection handle, the track handle, the event, the key, both values and
+      the user data, and returns nothing.

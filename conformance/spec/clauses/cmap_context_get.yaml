@@ -17,14 +17,14 @@ clauses:
     sha256: 5a23786fba4971186bafa1206fe4d4d7e5c18f5043ef0ea232bc916e3353d81d
     offered: cmap_context_get
     text: >-
-      It takes a handle and a place for the context, which is a pointer to const, and returns
-      a cs_error_t.
+      The function takes a handle and the address at which to store the context (a pointer to
+      const), and returns a cs_error_t.
   - id: cmap_context_get.returns_context
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_context_get function ... stored using cmap_context_set(3).'
     sha256: e87d8614aa57200bb4a9874d9f1277540f79fbc8b23b9a95c5431e255f4cc0a4
     text: >-
-      It returns, unchanged, the pointer that cmap_context_set last set on this
-      connection. The page does not say what it returns before that.
+      The function returns exactly the pointer that cmap_context_set last set on this connection.
+      The manual page does not say what it returns before a context is set.
   - shared: returns_or_error
   - shared: errors

@@ -17,7 +17,7 @@ clauses:
     sha256: 2527bc0ae412101e84f7d06e7fb08a64a124ba1cf7edfe5a91377cd33d3d9079
     offered: cmap_context_set
     text: >-
-      It takes a handle and the context, which is a pointer to const, and returns a
+      The function takes a handle and the context, which is a pointer to const, and returns a
       cs_error_t.
   - id: cmap_context_set.stores
     place: 'DESCRIPTION, first sentence'
@@ -25,20 +25,20 @@ clauses:
     sha256: 21d1e30d55781eb36b54c2af946c02ce0e1427030965e3265d36fec71a49a649
     judged_as: [cmap_context_get.returns_context]
     text: >-
-      Each connection keeps a context of its own: the last pointer that it was given.
+      Each connection has its own context, which is the pointer that was last set.
   - id: cmap_context_set.untouched
     place: 'DESCRIPTION'
     sentence: 'It has no ... by the library.'
     sha256: fd0c2fbbef8292833b702ef3610c7987165b503fae0c61e98e47d957dd0ecdc8
     text: >-
-      It takes any pointer, also null or one that points nowhere. The library neither
-      reads nor writes what the pointer points to, and nothing else depends on it.
+      The function accepts any pointer, even a null or invalid one. The library never dereferences
+      the pointer, and nothing else depends on it.
   - id: cmap_context_set.retrieved
     place: 'DESCRIPTION'
     sentence: 'It can ... cmap_context_get(3).'
     sha256: 9902fd57e46739f0c54a263f234fed17ef2913a8eafdf75d77e64f44b5dccc11
     judged_as: [cmap_context_get.returns_context]
     text: >-
-      After it succeeds, cmap_context_get returns the same pointer.
+      After a successful call, cmap_context_get returns the same pointer.
   - shared: returns_or_error
   - shared: errors

@@ -9,7 +9,7 @@ clauses:
     level: should
     judged_as: [cmap_fd_get.poll]
     text: >-
-      The page has the summary of cmap_dispatch, which this function helps to use.
+      The manual page repeats the summary of cmap_dispatch, with which this function is used.
   - shared: header
   - id: cmap_fd_get.signature
     place: 'SYNOPSIS'
@@ -17,19 +17,20 @@ clauses:
     sha256: 10efa45494e0f72e619f996cc3a5b1edbc4c17e36c4875d5422ffedb9c2a7718
     offered: cmap_fd_get
     text: >-
-      It takes a handle and a place for the descriptor and returns a cs_error_t.
+      The function takes a handle and a pointer to a descriptor, and returns a cs_error_t.
   - id: cmap_fd_get.poll
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_fd_get function ... cmap_dispatch(3) won''t block.'
     sha256: b2699dcd4127f3c0e5471bf1b6046a1f95ad08568303778765856d86d8d21266
     text: >-
-      The descriptor is ready for poll exactly when a dispatch would not have to wait.
+      poll reports the descriptor as ready if and only if a dispatch would not have to wait.
   - id: cmap_fd_get.not_the_handle
     place: 'DESCRIPTION'
     sentence: 'The handle argument ... the CMAP library.'
     sha256: cb3016fd2386fd97caf44ba3ddfe934ac5aed0128af8b5c7c86eb2dc703099f7
-    not_judged: 'It forbids programs to poll a handle. A library cannot break it.'
+    not_judged: 'This forbids programs to poll a handle. A library cannot violate it.'
     text: >-
-      A handle is not a descriptor. A program can poll only what this function returns.
+      A handle is not a descriptor. A program can poll only the descriptor that this function
+      returns.
   - shared: returns_or_error
   - shared: errors

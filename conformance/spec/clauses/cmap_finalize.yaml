@@ -8,7 +8,7 @@ clauses:
     level: should
     judged_as: [cmap_finalize.closes]
     text: >-
-      The function ends a connection to CMAP.
+      The function closes a connection to CMAP.
   - shared: header
   - id: cmap_finalize.signature
     place: 'SYNOPSIS'
@@ -16,34 +16,35 @@ clauses:
     sha256: 61b10040249a86c47536833121c02024f7ab8a7860b1ccf5ba710150fc8f4a54
     offered: cmap_finalize
     text: >-
-      It takes a handle and returns a cs_error_t.
+      The function takes a handle and returns a cs_error_t.
   - id: cmap_finalize.closes
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_finalize function ... the CMAP API.'
     sha256: 15b85ed0a3fb2bee7119e38078859b46e207d43a154a55ae215e5e67fb7bd250
     text: >-
-      It closes the connection to the service.
+      The function closes the connection to the service.
   - id: cmap_finalize.handle_not_reused
     place: 'DESCRIPTION'
     sentence: 'Once the connection ... again by applications.'
     sha256: 880e6cb75f08b958d19258e0444fa8966507efae93b4ca2a6764a382a85972da
     text: >-
-      An application may no longer use the handle. The pages of the other functions say
-      what they do with it.
+      An application must not use the handle afterwards. The manual pages of the other functions
+      specify how they treat such a handle.
   - id: cmap_finalize.no_more_callbacks
     place: 'DESCRIPTION'
     sentence: 'No more callbacks ... the cmap_dispatch function.'
     sha256: c888bc407a6f49f867dd1963b5c74d3e96cf46af9dce8d12ea397b202a0899e9
     text: >-
-      No callback of a finalized connection runs any more. If a callback finalizes its own
-      connection, it is the last one.
+      No callback runs after its connection is finalized. If a callback finalizes its own
+      connection, it is the last one to run.
   - shared: returns_or_error
   - id: cmap_finalize.bad_handle
     place: 'RETURN VALUE'
     sentence: 'CS_ERR_BAD_HANDLE error is ... handle is invalid.'
     sha256: 9d9058c7873ddb69720c7618b06194e975f16226130c9e75e35843f8be8a5d2d
     text: >-
-      It refuses a handle that was never valid, or no longer is, with CS_ERR_BAD_HANDLE.
+      The function returns CS_ERR_BAD_HANDLE for a handle that was never valid or is no longer
+      valid.
   - shared: errors
   - id: cmap_finalize.errors.CS_ERR_BAD_HANDLE
     fails_in: own cases

@@ -8,7 +8,7 @@ clauses:
     level: should
     judged_as: [cmap_initialize.connects]
     text: >-
-      The function makes the CMAP API ready.
+      The function initializes the CMAP API.
   - shared: header
   - id: cmap_initialize.signature
     place: 'SYNOPSIS'
@@ -16,13 +16,13 @@ clauses:
     sha256: f372169fd939172ab158983eefec374ea4b41055637e7e1829e6217451ea021f
     offered: cmap_initialize
     text: >-
-      It takes a place for the new handle and returns a cs_error_t.
+      The function takes a pointer to the new handle, and returns a cs_error_t.
   - id: cmap_initialize.connects
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_initialize function ... Configuration Map API.'
     sha256: 3a1daa6116dd67ac9305e3ea6b6c90a6040fa3e93fe5d24031a31df0815f5839
     text: >-
-      After it succeeds, there is a connection to the service.
+      A successful call opens a connection to the service.
   - id: cmap_initialize.several
     place: 'DESCRIPTION'
     sentence: 'Each application may ... the CMAP API.'
@@ -34,8 +34,8 @@ clauses:
     sentence: 'Each application uses ... identify the connection.'
     sha256: 1c0eed9ee5f5203b2cd9f2dcba1aaaf6cee470cc0236780e525d6489b5cddc7d
     text: >-
-      Each connection has a handle that no other connection has while both are open. It
-      acts for its own trackers only.
+      No two open connections have the same handle. A handle serves only the trackers of its own
+      connection.
   - id: cmap_initialize.handle_used
     place: 'DESCRIPTION, handle'
     sentence: 'The handle argument ... the CMAP service.'
@@ -44,6 +44,6 @@ clauses:
       cmap_dec.handle, cmap_iter_init.handle, cmap_iter_next.handle, cmap_iter_finalize.handle,
       cmap_track_add.handle, cmap_track_delete.handle]
     text: >-
-      The other functions find the connection by the handle.
+      The other functions identify the connection by this handle.
   - shared: returns_or_error
   - shared: errors

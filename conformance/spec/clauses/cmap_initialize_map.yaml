@@ -9,7 +9,7 @@ clauses:
     level: should
     judged_as: [cmap_initialize_map.connects]
     text: >-
-      The function makes the CMAP API ready for one map.
+      The function initializes the CMAP API for a given map.
   - shared: header
   - id: cmap_initialize_map.signature
     place: 'SYNOPSIS'
@@ -17,14 +17,13 @@ clauses:
     sha256: 8135915689c8263b628186e760b60b90c77cdc209a7b98772a0b8c9238511ce7
     offered: cmap_initialize_map
     text: >-
-      It takes a place for the new handle and a map, and returns a cs_error_t.
+      The function takes a pointer to the new handle and a map, and returns a cs_error_t.
   - id: cmap_initialize_map.connects
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_initialize_map function ... map to use.'
     sha256: 7409352c622d51aeb54f81f5baa6f9722cdb4cd0d1d90a47417d15855a4e07b0
     text: >-
-      After it succeeds, there is a connection to the service for the map that the caller
-      asked for.
+      A successful call opens a connection to the service for the requested map.
   - id: cmap_initialize_map.several
     place: 'DESCRIPTION'
     sentence: 'Each application may ... to different maps.'
@@ -37,7 +36,7 @@ clauses:
     sentence: 'Each application uses ... identify the connection.'
     sha256: 1c0eed9ee5f5203b2cd9f2dcba1aaaf6cee470cc0236780e525d6489b5cddc7d
     text: >-
-      Each connection has a handle that no other connection has while both are open.
+      No two open connections have the same handle.
   - id: cmap_initialize_map.handle_used
     place: 'DESCRIPTION, handle'
     sentence: 'The handle argument ... the CMAP service.'
@@ -47,7 +46,7 @@ clauses:
       cmap_track_add.handle, cmap_track_delete.handle, cmap_initialize_map.icmap,
       cmap_initialize_map.stats]
     text: >-
-      The other functions find the connection, and with it the map, by the handle.
+      The other functions identify the connection, and therefore the map, by this handle.
   - id: cmap_initialize_map.map
     place: 'DESCRIPTION, map'
     sentence: 'The map argument ... to connect to.'
@@ -59,14 +58,14 @@ clauses:
     sentence: 'CMAP_MAP_ICMAP is the ... to external agents.'
     sha256: e8854822bc260f3b8cae1d0a436a1794323770b88f5f860f610bbe01c13cc23d
     text: >-
-      This map has corosync's configuration and its run-time keys. cmap_initialize
-      connects to this map.
+      This map contains corosync's configuration and its run-time keys. cmap_initialize connects to
+      this map.
   - id: cmap_initialize_map.stats
     place: 'DESCRIPTION, CMAP_MAP_STATS'
     sentence: 'CMAP_MAP_STATS is the ... and inter-process communications.'
     sha256: bc3ec17918ea28dbf6f15d8c1c8e80b00eb775eb8ea16e5a5460153eaceeec3b
     text: >-
-      This map has counters of the network and of the connections between processes. It
-      has no keys of the other map.
+      This map contains counters for the network and for IPC connections. It contains no keys of the
+      other map.
   - shared: returns_or_error
   - shared: errors

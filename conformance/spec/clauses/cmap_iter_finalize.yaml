@@ -17,21 +17,21 @@ clauses:
     sha256: 1c7efcc33230905e61093ab51acec0fa745c0620b905976af1b444c453e3f923
     offered: cmap_iter_finalize
     text: >-
-      It takes a handle and an iterator's handle and returns a cs_error_t.
+      The function takes a handle and an iterator handle, and returns a cs_error_t.
   - id: cmap_iter_finalize.frees
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_iter_finalize function ... of cmap_iter_init(3) function.'
     sha256: 99ccccfb0f1ca04e9b6e6ccecd6dc7f0915c0092ec3717d68223790fdabd8858
     text: >-
-      After it succeeds, the iterator and what it held are gone, and its handle is
-      invalid. Other iterators stay.
+      A successful call frees the iterator and its resources, and invalidates its handle. Other
+      iterators are not affected.
   - shared: handle
   - id: cmap_iter_finalize.iter_handle
     place: 'DESCRIPTION, iter_handle'
     sentence: 'iter_handle argument is ... by cmap_iter_init(3) function.'
     sha256: 0d9db185afeba51ebfbd5f4f912219a9a7e83f3e5de571339519c2f6ebbc0875
     text: >-
-      The iterator's handle is one that cmap_iter_init returned on this connection.
+      The iterator handle is one that cmap_iter_init returned on this connection.
   - shared: returns
   - shared: errors
   - id: cmap_iter_finalize.errors.CS_ERR_BAD_HANDLE
@@ -40,4 +40,4 @@ clauses:
     sentence: 'CS_ERR_BAD_HANDLE error is ... iter_handle is invalid.'
     sha256: 08a01437544f255b3a2ec85af2ce69897d73ad9b28a3226e7ef3242c9619b1f0
     text: >-
-      The iterator's handle is invalid.
+      The iterator handle is invalid.

@@ -9,7 +9,7 @@ clauses:
     level: should
     judged_as: [cmap_iter_init.iterates]
     text: >-
-      The function begins an iteration over keys.
+      The function starts an iteration over keys.
   - shared: header
   - id: cmap_iter_init.signature
     place: 'SYNOPSIS'
@@ -17,15 +17,15 @@ clauses:
     sha256: eb108f3dac4a01edc69d681769d75699e2f5a945f2ceb121dc384eed71ca6b50
     offered: cmap_iter_init
     text: >-
-      It takes a handle, a prefix and a place for the iterator's handle, and returns a
+      The function takes a handle, a prefix and a pointer to an iterator handle, and returns a
       cs_error_t.
   - id: cmap_iter_init.iterates
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_iter_init function ... with given prefix.'
     sha256: ed58a197a8daec5f0dbc622e6f6887e7d376577dd18329fe5bd5c7945d85412a
     text: >-
-      After it succeeds, cmap_iter_next returns every key that begins with the prefix,
-      each once.
+      After a successful call, cmap_iter_next returns every key that begins with the prefix exactly
+      once.
   - shared: handle
   - id: cmap_iter_init.prefix
     place: 'DESCRIPTION, prefix'
@@ -38,13 +38,13 @@ clauses:
     sentence: 'This variable can ... keys are iterated.'
     sha256: 5f5e22679718d55005ddcf263693aa8e06d8c1dccf80e388dfcdb97f0db9d16d
     text: >-
-      With a null or an empty prefix the iteration returns every key of the map.
+      With a null or empty prefix, the iteration returns every key of the map.
   - id: cmap_iter_init.cmap_iter_handle
     place: 'DESCRIPTION, cmap_iter_handle'
     sentence: 'cmap_iter_init is used ... in cmap_iter_handle variable.'
     sha256: 08b7c9b59761ca418ede83dd42f377e0951c9e23df6130c7ec3dbab0325885e6
     text: >-
-      It returns the iterator's handle, which cmap_iter_next takes, and no key yet.
+      The function returns an iterator handle for cmap_iter_next. It does not return a key itself.
   - id: cmap_iter_init.finalize
     place: 'DESCRIPTION, last sentence'
     sentence: 'When you have ... associated with iteration.'
@@ -59,7 +59,7 @@ clauses:
     sentence: 'If there are ... CS_ERR_NO_SECTIONS is returned.'
     sha256: af707bdb1d4f82db129c8629edce773178b5f98de3e00aa9fe257aae542a546e
     text: >-
-      It returns CS_ERR_NO_SECTIONS if no key begins with the prefix.
+      The function returns CS_ERR_NO_SECTIONS if no key begins with the prefix.
   - shared: errors
   - id: cmap_iter_init.errors.CS_ERR_NO_SECTIONS
     fails_in: own cases

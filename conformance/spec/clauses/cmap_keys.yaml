@@ -8,13 +8,13 @@ clauses:
     sha256: 5d3d0aa1bc4ccd89af269ee181e628b0625c0a6266c8303b2deb1bbb97b9666b
     judged_as: [cmap_keys.stats.srp, cmap_keys.stats.knet, cmap_keys.stats.ipcs]
     text: >-
-      These keys are in the map that CMAP_MAP_STATS names.
+      These keys are in the map CMAP_MAP_STATS.
   - id: cmap_keys.stats.read_only
     place: 'STATS KEYS'
     sentence: 'All keys in this map are read-only.'
     sha256: 1ae76dfa8ebe1c14c5e932dd17c550d1335d7ba76cf5789a333d6fa053f66587
     text: >-
-      A client can neither set nor delete a statistic, nor count it up or down.
+      A client cannot set, delete, increment or decrement a statistic.
   - id: cmap_keys.stats.tracked_key
     place: 'STATS KEYS'
     sentence: 'Modification tracking of ... but not prefixes.'
@@ -26,13 +26,13 @@ clauses:
     sentence: 'Add/Delete operations are ... or knet interfaces.'
     sha256: 86ed30e9eaefb1e581312c1a9912323bcc45f53d31057f8d67bc0c6014bb09d1
     text: >-
-      A tracker of a prefix is notified of connections that come and go.
+      A prefix tracker is notified when connections are opened and closed.
   - id: cmap_keys.stats.srp
     place: 'STATS KEYS, stats.srp'
     sentence: 'stats.srp.* Prefix containing statistics about totem.'
     sha256: d39794857ad3736876de39787aec41e6139377cab19243867931428e70700e9e
     text: >-
-      There are statistics of totem. The keys that the page lists are there.
+      Totem has statistics, including all keys that the manual page lists.
   - place: 'STATS KEYS, stats.srp'
     judged_as: [cmap_keys.stats.srp]
     each:
@@ -41,45 +41,45 @@ clauses:
         sha256: bd54227b556f6a930982dcb7bbd51ac19dba8f4872208218492c24017276989a
         level: should
         text: >-
-          The page lists what is usually there.
+          The manual page lists the keys that typically exist.
       - id: cmap_keys.stats.srp.commit_entered
         sentence: 'commit_entered Number of ... entered COMMIT state.'
         sha256: 7449cd03788c30c72ef03be858f55bde8bbb1dd42da8bef414d4ebba263c7b03
         text: >-
-          There is the key commit_entered.
+          The key commit_entered exists.
       - id: cmap_keys.stats.srp.commit_token_lost
         sentence: 'commit_token_lost Number of ... in COMMIT state.'
         sha256: ae5b4a3d22eb816e859d0b3a692198adf6438ec21850f314c2d0a1f66be11af8
         text: >-
-          There is the key commit_token_lost.
+          The key commit_token_lost exists.
       - id: cmap_keys.stats.srp.consensus_timeouts
         sentence: 'consensus_timeouts How many ... consensus about membership.'
         sha256: 949798e50ca7ca9a7b51e0a8f572c6a7a509db728894b6663706690482cde901
         text: >-
-          There is the key consensus_timeouts.
+          The key consensus_timeouts exists.
       - id: cmap_keys.stats.srp.continuous_gather
         sentence: 'continuous_gather How many ... to reach consensus.'
         sha256: f9b2c0aa77031678fa70241f05ee1b57ca0ae470e2812aeaf8c183b2b40d1f3d
         text: >-
-          There is the key continuous_gather.
+          The key continuous_gather exists.
       - id: cmap_keys.stats.srp.firewall_enabled_or_nic_failure
         sentence: 'firewall_enabled_or_nic_failure Set to ... for long time.'
         sha256: e07e9bec7491616df6eb803f97619fb729792e535072cad2ab66fbdf92dd740f
         text: >-
-          There is the key firewall_enabled_or_nic_failure.
+          The key firewall_enabled_or_nic_failure exists.
   - id: cmap_keys.stats.srp.firewall_reason
     place: 'STATS KEYS, stats.srp'
     sentence: 'The usual reason ... or connection failure.'
     sha256: 210bfeac04f160a99b4775455fc4d0ca95f1235bb3a3388477ba723c4eeb7192
     level: should
-    not_judged: 'It gives a reason, and promises nothing.'
+    not_judged: 'This gives a reason, and specifies no behaviour.'
     text: >-
-      A wrong firewall or a broken connection sets it.
+      A misconfigured firewall or a broken connection causes this key to be set.
   - id: cmap_keys.stats.srp.$key
     place: 'STATS KEYS, stats.srp'
     judged_as: [cmap_keys.stats.srp]
     text: >-
-      There is the key $key.
+      The key $key exists.
     each:
       - $key: gather_entered
         sentence: 'gather_entered Number of ... entered GATHER state.'
@@ -142,14 +142,14 @@ clauses:
     place: 'STATS KEYS, stats.srp'
     sentence: 'In other words, ... consecutive token receives.'
     sha256: 620eeed2f5a518319a402120b50c8ad900df89c3c562bddce1c45ae57fb32d7f
-    not_judged: 'What the daemon measures cannot be known from outside.'
+    not_judged: 'A client cannot tell what the daemon measures.'
     text: >-
-      It is the time from one token to the next.
+      The value is the time between two consecutive tokens.
   - id: cmap_keys.stats.srp.$key
     place: 'STATS KEYS, stats.srp'
     judged_as: [cmap_keys.stats.srp]
     text: >-
-      There is the key $key.
+      The key $key exists.
     each:
       - $key: avg_token_workload
         sentence: 'avg_token_workload Average time ... the current processor.'
@@ -158,18 +158,20 @@ clauses:
         sentence: 'avg_backlog_calc Average number ... the current processor.'
         sha256: d5419e1853c8bfeec2045d4e406e829f1349934f48c2fcd3f7bd29a0e0c05f1a
   - place: 'STATS KEYS, stats.schedmiss'
-    not_judged: 'It takes a daemon that was not scheduled for seconds, and a simulated one always is.'
+    not_judged: >-
+      This requires a daemon that was not scheduled for several seconds, which never happens to a
+      simulated one.
     each:
       - id: cmap_keys.stats.schedmiss
         sentence: 'stats.schedmiss.<n>.* If corosync ... under this key.'
         sha256: 0f96cc5ed2fd3c0fbb0a9cffb0b35297e2248d525fbe4fd37b417ccf9e891ce8
         text: >-
-          If the daemon was not scheduled in time, there is an entry that says so.
+          If the daemon was not scheduled in time, an entry records that.
       - id: cmap_keys.stats.schedmiss.ten
         sentence: 'There can be ... will be removed.'
         sha256: 2cd942b8ce302e35acafbafa625ec5ce4f56e1ef648fd9d88922a3c255922140
         text: >-
-          There are at most ten entries. The oldest one makes room.
+          There are at most ten entries. A new entry replaces the oldest one.
       - id: cmap_keys.stats.schedmiss.order
         sentence: 'These events will ... 9 the oldest.'
         sha256: ba24081f917ce93ead749873255325aaac45a810c7af6febf74371cbd6d392a6
@@ -184,18 +186,19 @@ clauses:
         sentence: 'timestamp The time ... with valid milliseconds).'
         sha256: 3f44f402c14985f1c1b14682cad262a32880fa19493de5ff4b5fbe5afc0788fd
         text: >-
-          An entry has the time at which it happened, in milliseconds.
+          An entry holds the time of the pause, in milliseconds.
       - id: cmap_keys.stats.schedmiss.delay
         sentence: 'delay The time ... ms, float value).'
         sha256: b0025e78d36fbeb28bee682eeae12c5326e6b3c57f5f7ca72370c81c0f02681c
         text: >-
-          An entry has the length of the pause in milliseconds, as a float.
+          An entry holds the length of the pause in milliseconds, as a float.
   - id: cmap_keys.stats.clear
     place: 'STATS KEYS, stats.clear'
     sentence: 'stats.clear.* These are ... for various subsystems'
     sha256: 134cadb73d865facfd18b14a2517ce8ce6d0fcadda8bcd6a7f12efdfe198928d
     text: >-
-      Setting one of these keys clears the statistics of a part of corosync. They cannot be read.
+      Setting one of these keys clears the statistics of a part of corosync. The keys cannot be
+      read.
   - place: 'STATS KEYS, stats.clear'
     judged_as: [cmap_keys.stats.clear]
     each:
@@ -203,24 +206,24 @@ clauses:
         sentence: 'totem Clears the ... srp totem stats.'
         sha256: 15e581ca405efedac884f825c77861634b53988b11f229de69a166e3828fa0aa
         text: >-
-          One clears the statistics of totem.
+          One key clears the totem statistics.
       - id: cmap_keys.stats.clear.knet
         sentence: 'knet Clears the knet stats'
         sha256: d31259d6e8df978ffd7028df0fde60c6fb6a2515119972dbc9b9d4d8e05d4eea
         text: >-
-          One clears those of the links.
+          One key clears the link statistics.
       - id: cmap_keys.stats.clear.ipc
         sentence: 'ipc Clears the ipc stats'
         sha256: 6f6e3a8d62e022a35ca47f224ec44de4f1812efed9dcf76b1733b22cf3cd1ab5
         text: >-
-          One clears those of the connections.
+          One key clears the statistics of IPC connections.
       - id: cmap_keys.stats.clear.schedmiss
         sentence: 'schedmiss Clears the schedmiss stats'
         sha256: 9a9d4358674d7862e72ad98ecf14c73f580b6ca4697a5708efdf94ab8c09801a
         text: >-
-          One clears the entries of pauses.
+          One key clears the entries for scheduling pauses.
       - id: cmap_keys.stats.clear.all
         sentence: 'all Clears all of the above stats'
         sha256: 86d79dacc2dc7e2a6feb22cfcb36a27b0375adf853d95643c3877c521464f5f1
         text: >-
-          One clears all of them.
+          One key clears all statistics.

@@ -6,16 +6,16 @@ clauses:
     sentence: 'cmap_overview - ... Map'
     sha256: a078cdb053dadc9b52ded59d370e68ad0c424081fa5e859e0db34d452d5daad8
     level: should
-    not_judged: 'It is a title and promises nothing.'
+    not_judged: 'This is a title, and specifies no behaviour.'
     text: >-
-      The page describes the configuration map as a whole.
+      The manual page gives an overview of the configuration map.
   - id: cmap_overview.databases
     place: 'OVERVIEW'
     sentence: 'The CMAP library ... used by corosync.'
     sha256: 501e95ef76ac244083c48a9b8bacaff9b638acf57ed2debc6199372da0d4c28f
     judged_as: [cmap_initialize_map.icmap, cmap_initialize_map.stats]
     text: >-
-      libcmap reaches both of corosync's databases: the configuration and the statistics.
+      libcmap gives access to both of corosync's databases: the configuration and the statistics.
   - id: cmap_overview.mechanism
     place: 'OVERVIEW'
     sentence: 'The library ... to:'
@@ -23,7 +23,7 @@ clauses:
     judged_as: [cmap_set.stores, cmap_delete.deletes, cmap_iter_init.iterates,
       cmap_track_add.notify_fn]
     text: >-
-      The library does the five things that the page lists.
+      The library provides the five operations that the manual page lists.
   - id: cmap_overview.create
     place: 'OVERVIEW, list'
     sentence: '* Create ... keys'
@@ -37,7 +37,7 @@ clauses:
     sha256: ddfadcc55252c8eeb404e3289ce0da06450de07a68226ad96900918b89f6dea0
     judged_as: [cmap_set.stores]
     text: >-
-      The library can give another value to a key that exists.
+      The library can change the value of an existing key.
   - id: cmap_overview.remove
     place: 'OVERVIEW, list'
     sentence: '* Remove keys'
@@ -58,12 +58,12 @@ clauses:
     sha256: 68cef484167d3fcc1311dc953ffb6d2ddfd90e425560b1fac240a1d192f360a9
     judged_as: [cmap_track_add.notify_fn]
     text: >-
-      The library can notify a client of changes of keys.
+      The library can notify a client when keys change.
   - id: cmap_overview.keys
     place: 'OVERVIEW, last sentence'
     sentence: 'Description of most ... in cmap_keys (7).'
     sha256: 64c7893eb59958cafc56c93fb0aafd8422b2aa9faa82a2a0f0e0c66db219881a
     level: should
-    not_judged: 'It refers to another page, which describes corosync''s own keys.'
+    not_judged: 'This refers to another manual page, which describes corosync''s own keys.'
     text: >-
       cmap_keys(7) says what corosync's own keys mean.

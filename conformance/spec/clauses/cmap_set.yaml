@@ -17,7 +17,8 @@ clauses:
     sha256: 4e2278b91049c1ef9117f954c6df170fb2bc417aaa1f4965ff5a7d9a54e6b92b
     offered: cmap_set
     text: >-
-      It takes a handle, a key, a value, its length and its type, and returns a cs_error_t.
+      The function takes a handle, a key, a value, its length and its type, and returns a
+      cs_error_t.
   - shared: shortcuts
   - id: cmap_set.shortcuts.$type
     place: 'SYNOPSIS, cmap_set_$type'
@@ -70,14 +71,14 @@ clauses:
     sentence: 'cs_error_t cmap_set_string(cmap_handle_t handle, ... const char *value);'
     sha256: 547c79d916196697b08cb80fc7ab57525df4060ddf8d272127b5d9c27d83aced
     text: >-
-      cmap_set_string stores a text that a zero byte ends as cmap_set does with type
+      cmap_set_string stores a NUL-terminated string, as cmap_set does with type
       CMAP_VALUETYPE_STRING.
   - id: cmap_set.stores
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_set function ... key inside cmap.'
     sha256: e1ef2fd8bb56a1927415b9457fcfd0daeb74573fad3484b3a730dd20311874eb
     text: >-
-      After it succeeds, the key has the value.
+      After a successful call, the key has the given value.
   - shared: handle
   - id: cmap_set.key_name
     place: 'DESCRIPTION, key_name'
@@ -85,28 +86,28 @@ clauses:
     sha256: 692b59b92c24b085c76df0fb8e6f3da9950ad857a5737c8890d4ebd717646072
     judged_as: [cmap_set.stores, cmap_get.not_exist]
     text: >-
-      It sets the value of the key of exactly this name and of no other key.
+      The function sets the value of the key with exactly this name, and of no other key.
   - id: cmap_set.key_limits
     place: 'DESCRIPTION, key_name'
     sentence: 'Key name is ... currently 255) length.'
     sha256: 1532705e1d926cdcc8cc4f17abf6c22bc3c077a7d6493d23f7097596fdc1337e
     text: >-
-      A name has at least CMAP_KEYNAME_MINLEN (3) and at most CMAP_KEYNAME_MAXLEN (255)
-      characters. Both limits are allowed.
+      A key name has at least CMAP_KEYNAME_MINLEN (3) and at most CMAP_KEYNAME_MAXLEN (255)
+      characters. Both limits are inclusive.
   - id: cmap_set.key_characters
     place: 'DESCRIPTION, key_name'
     sentence: 'Also key can ... by regexp [a-zA-Z0-9._-/:]*.'
     sha256: 7360529f1eb51d77a99908d0cc23086c5a489db3481d2dab57e230a079d0f920
     text: >-
-      It refuses a name that has a character other than letters, digits and . _ - / : (the
-      page does not say with which error).
+      The function refuses a name that contains a character other than letters, digits and . _ - / :
+      (the manual page does not specify the error).
   - id: cmap_set.value
     place: 'DESCRIPTION, value'
     sentence: 'value is pointer ... stored inside CMAP.'
     sha256: 330809aca1772df6d00e8506ef5512a858c3c33dc438a8501640e133abd79def
     judged_as: [cmap_set.stores]
     text: >-
-      It copies the bytes at the pointer into the map. The caller may change or free them
+      The function copies the value into the map. The caller may change or free its own copy
       afterwards.
   - id: cmap_set.value_len
     place: 'DESCRIPTION, value_len'
@@ -114,14 +115,14 @@ clauses:
     sha256: fea0414c9f824e388f33c46fe7e2a90f9f07bb3154ca09b40c6f0471bd325a98
     judged_as: [cmap_set.stores]
     text: >-
-      It stores as many bytes as the length says.
+      The function stores exactly value_len bytes.
   - id: cmap_set.type
     place: 'DESCRIPTION, type'
     sentence: 'Last parameter is ... type of value.'
     sha256: b0d591af7670fb478eb9d5a35ab7c08cce69e31849c840fcda4bc8c41a7b714e
     judged_as: [cmap_set.stores]
     text: >-
-      The value has this type from then on, whatever type the key had.
+      The key has the given type afterwards, regardless of its previous type.
   - id: cmap_set.types
     place: 'DESCRIPTION, type'
     sentence: 'It may ... of:'
@@ -131,48 +132,48 @@ clauses:
       cmap_set.types.uint64, cmap_set.types.float, cmap_set.types.double, cmap_set.types.string,
       cmap_set.types.binary]
     text: >-
-      The type is one of the twelve that the page lists. For any other number the page has
-      only its list of errors.
+      The type is one of the twelve that the manual page lists. For any other number, the page
+      offers only its general list of errors.
   - shared: integer_types
     text: >-
-      It stores $integer: $size, with this type.
+      With this type, the function stores $integer ($size).
   - id: cmap_set.types.float
     place: 'DESCRIPTION, CMAP_VALUETYPE_FLOAT'
     sentence: 'CMAP_VALUETYPE_FLOAT - Float value'
     sha256: 8b9e6633cc8d46b7b6181c1c252e49666d321a66fb010528470a38e968a9b016
     text: >-
-      It stores a float bit by bit, with this type.
+      With this type, the function stores a float, preserving every bit.
   - id: cmap_set.types.double
     place: 'DESCRIPTION, CMAP_VALUETYPE_DOUBLE'
     sentence: 'CMAP_VALUETYPE_DOUBLE - Double value'
     sha256: 7a1c1bfca82f3fc9f687595fd7e1153a5d5eef5333d73b78fefc674a586df9f6
     text: >-
-      It stores a double bit by bit, with this type.
+      With this type, the function stores a double, preserving every bit.
   - id: cmap_set.types.string
     place: 'DESCRIPTION, CMAP_VALUETYPE_STRING'
     sentence: 'CMAP_VALUETYPE_STRING - C-style string'
     sha256: 07cafb1fea095405354013dab461e6775982ce7f8e72b055cc8ccd6586ac0e55
     text: >-
-      It stores a C string, with this type.
+      With this type, the function stores a C string.
   - id: cmap_set.types.binary
     place: 'DESCRIPTION, CMAP_VALUETYPE_BINARY'
     sentence: 'CMAP_VALUETYPE_BINARY - Binary ... no special meaning'
     sha256: 0edd9d9690834bf35795276ed60d58397a2e01e369b9f1c1660eb981b6005119
     text: >-
-      It stores all bytes, also those after a zero byte.
+      The function stores all bytes, including those after a zero byte.
   - shared: returns
   - id: cmap_set.unspecified
     place: 'RETURN VALUE'
     sentence: 'If value or ... CS_ERR_INVALID_PARAM is returned.'
     sha256: 918b17114e8c27037a349e95bae87422eedc4d387d19fee025b6aae6d9cad8f1
     text: >-
-      It refuses a null key or value with CS_ERR_INVALID_PARAM.
+      The function refuses a null key or value with CS_ERR_INVALID_PARAM.
   - id: cmap_set.key_length
     place: 'DESCRIPTION, key_name; RETURN VALUE'
     sentence: 'Too short or ... CS_ERR_NAME_TOO_LONG error code.'
     sha256: 9d592bae0aa316d5a8619f4840c6dee835457c85e029d1b80919dca865c436d3
     text: >-
-      It refuses a name of fewer than 3 or more than 255 characters with
+      The function refuses a name of fewer than 3 or more than 255 characters with
       CS_ERR_NAME_TOO_LONG.
   - shared: read_only
   - shared: errors
@@ -182,4 +183,4 @@ clauses:
     sentence: 'Too short or ... CS_ERR_NAME_TOO_LONG error code.'
     sha256: 9d592bae0aa316d5a8619f4840c6dee835457c85e029d1b80919dca865c436d3
     text: >-
-      The name of the key has too few or too many characters.
+      The key name is too short or too long.

@@ -8,7 +8,7 @@ clauses:
     level: should
     judged_as: [cmap_track_delete.removes]
     text: >-
-      The function ends the tracking of values in CMAP.
+      The function stops tracking values in CMAP.
   - shared: header
   - id: cmap_track_delete.signature
     place: 'SYNOPSIS'
@@ -16,13 +16,13 @@ clauses:
     sha256: 005d812a68b786ea830964bbece26907fb3ffee033d890c0e723eb2c2db28384
     offered: cmap_track_delete
     text: >-
-      It takes a handle and a track handle and returns a cs_error_t.
+      The function takes a handle and a track handle and returns a cs_error_t.
   - id: cmap_track_delete.removes
     place: 'DESCRIPTION, first sentence'
     sentence: 'The cmap_track_delte function ... changed in CMAP.'
     sha256: 6bdc8fd76d7fb287a6c20e6de47413d0cd0ded49bbdc356dd6996fe750bec01a
     text: >-
-      After it succeeds, the library no longer calls the tracker's function, not even for
+      After a successful call, the library no longer calls the tracker's callback, not even for
       pending events.
   - shared: handle
   - id: cmap_track_delete.track_handle
@@ -31,15 +31,16 @@ clauses:
     sha256: 96655f58ecdd693b95bb5c8cfc55cbd6612440497561861673e22663e1d7c151
     judged_as: [cmap_track_delete.bad_handle, cmap_track_delete.removes]
     text: >-
-      The track handle is one that cmap_track_add returned. (The page calls it an iterator handle.)
+      The track handle is one that cmap_track_add returned. (The manual page calls it an iterator
+      handle.)
   - shared: returns
   - id: cmap_track_delete.bad_handle
     place: 'RETURN VALUE'
     sentence: 'CS_ERR_BAD_HANDLE error is ... track_handle is invalid.'
     sha256: caf22b0cfb1684d8922f6bbfff8c24c51bf6b920bcca4a68c02f15a8278a5d70
     text: >-
-      It refuses a track handle that was never valid, or no longer is, with
-      CS_ERR_BAD_HANDLE.
+      The function returns CS_ERR_BAD_HANDLE for a track handle that was never valid or is no longer
+      valid.
   - shared: errors
   - id: cmap_track_delete.errors.CS_ERR_BAD_HANDLE
     fails_in: own cases

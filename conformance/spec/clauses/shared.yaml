@@ -5,7 +5,8 @@ header:
     place: 'SYNOPSIS'
     sentence: '#include <corosync/cmap.h>'
     sha256: 55dc975d7c502f3da42fe93fe4c592385a5785f076bb19d6bd51d25203709693
-    not_judged: 'A compiler sees whether a header declares it. A run does not.'
+    not_judged: >-
+      Whether a header declares a function is visible to a compiler, but not at run time.
     text: >-
       The function is declared in corosync/cmap.h.
 shortcuts:
@@ -17,7 +18,7 @@ shortcuts:
       $page.shortcuts.uint16, $page.shortcuts.int32, $page.shortcuts.uint32, $page.shortcuts.int64,
       $page.shortcuts.uint64, $page.shortcuts.float, $page.shortcuts.double, $page.shortcuts.string]
     text: >-
-      For each of these types there is a function of its own, named after the type.
+      Each of these types has its own function, named after the type.
 handle:
   - id: $page.handle
     place: 'DESCRIPTION, handle'
@@ -31,49 +32,49 @@ integer_types:
     place: 'DESCRIPTION, CMAP_VALUETYPE_INT8'
     sentence: 'CMAP_VALUETYPE_INT8 - ... integer'
     sha256: ebe7bd97dad282c14448770e6ca31c1bdae6470f6791cf7544490fb224de407b
-    $integer: a signed integer of 8 bits
+    $integer: a signed 8-bit integer
     $size: one byte
   - id: $page.types.uint8
     place: 'DESCRIPTION, CMAP_VALUETYPE_UINT8'
     sentence: 'CMAP_VALUETYPE_UINT8 - ... integer'
     sha256: ed45139cbbc0d3b089dfcfd9f45d2c539dd3e37fdd473bc3a6ba7fa921617647
-    $integer: an unsigned integer of 8 bits
+    $integer: an unsigned 8-bit integer
     $size: one byte
   - id: $page.types.int16
     place: 'DESCRIPTION, CMAP_VALUETYPE_INT16'
     sentence: 'CMAP_VALUETYPE_INT16 - ... integer'
     sha256: 079ea2a6e40ba38a6fb4b259bbd58c78335917483293fca30fe30c11305e5f44
-    $integer: a signed integer of 16 bits
+    $integer: a signed 16-bit integer
     $size: 2 bytes
   - id: $page.types.uint16
     place: 'DESCRIPTION, CMAP_VALUETYPE_UINT16'
     sentence: 'CMAP_VALUETYPE_UINT16 - ... integer'
     sha256: a787d3215b4e9d565e8dade377aa79c4a5d8d23f2a0c86f7fea4330f02514986
-    $integer: an unsigned integer of 16 bits
+    $integer: an unsigned 16-bit integer
     $size: 2 bytes
   - id: $page.types.int32
     place: 'DESCRIPTION, CMAP_VALUETYPE_INT32'
     sentence: 'CMAP_VALUETYPE_INT32 - ... integer'
     sha256: 7e80ee84f5a870f95f87b684d8648ac9045e558719d0c1d7fc2b7a0839fa4471
-    $integer: a signed integer of 32 bits
+    $integer: a signed 32-bit integer
     $size: 4 bytes
   - id: $page.types.uint32
     place: 'DESCRIPTION, CMAP_VALUETYPE_UINT32'
     sentence: 'CMAP_VALUETYPE_UINT32 - ... integer'
     sha256: 91891a11f0fe5ee30aa7c783dc90c6aed2765c264be824df2dd20debea2beda8
-    $integer: an unsigned integer of 32 bits
+    $integer: an unsigned 32-bit integer
     $size: 4 bytes
   - id: $page.types.int64
     place: 'DESCRIPTION, CMAP_VALUETYPE_INT64'
     sentence: 'CMAP_VALUETYPE_INT64 - ... integer'
     sha256: d65497ba8822188ebf3fc02744a04afb8e01ec186d1bcf5650d0857ef1d7624f
-    $integer: a signed integer of 64 bits
+    $integer: a signed 64-bit integer
     $size: 8 bytes
   - id: $page.types.uint64
     place: 'DESCRIPTION, CMAP_VALUETYPE_UINT64'
     sentence: 'CMAP_VALUETYPE_UINT64 - ... integer'
     sha256: e6a744a23de8d0cb295ff3ecfe2aca46649efe48096a91a2aeeaafe808d279af
-    $integer: an unsigned integer of 64 bits
+    $integer: an unsigned 64-bit integer
     $size: 8 bytes
 returns:
   - id: $page.returns
@@ -81,7 +82,7 @@ returns:
     sentence: 'This call returns ... value if successful.'
     sha256: 79643172da8a30815e2506ef55a12da2a60f19412ede310a644387f0edc2dc80
     text: >-
-      It returns CS_OK if it succeeds, and an error if it fails.
+      The function returns CS_OK on success, and an error code on failure.
 # The same promise, on pages whose sentence goes on: "otherwise an error is returned".
 returns_or_error:
   - id: $page.returns
@@ -89,14 +90,14 @@ returns_or_error:
     sentence: 'This call returns ... error is returned.'
     sha256: 51dba53f789761dadb83900ceadea4adb587951bf2e062aac2c4ceeb27028983
     text: >-
-      It returns CS_OK if it succeeds, and an error if it fails.
+      The function returns CS_OK on success, and an error code on failure.
 read_only:
   - id: $page.read_only
     place: 'RETURN VALUE'
     sentence: 'Some of keys ... in CS_ERR_ACCESS error.'
     sha256: 93ae65d90329c92d826b946fe50668821e5d8aafc9422d63ea844d0a540c2e98
     text: >-
-      It returns CS_ERR_ACCESS for a key that corosync made read-only.
+      The function returns CS_ERR_ACCESS for a key that corosync made read-only.
 errors:
   - id: $page.errors.CS_ERR_TRY_AGAIN
     fails_in: own cases
@@ -104,7 +105,7 @@ errors:
     sentence: 'CS_ERR_TRY_AGAIN Resource ... unavailable'
     sha256: d779507a48d155ccb9a8d682fc30215e2545440bb39f28b85541d2495a6e818e
     text: >-
-      A resource is not available just now. The same call may succeed later.
+      A resource is temporarily unavailable. The same call may succeed later.
   - id: $page.errors.CS_ERR_INVALID_PARAM
     fails_in: own cases
     place: 'list of errors, CS_ERR_INVALID_PARAM'
@@ -124,7 +125,7 @@ errors:
     sentence: 'CS_ERR_LIBRARY The ... failed'
     sha256: 0d9e63c1fb7c1d7b7c91f150bbb51f96170d2e737aa8c8b1f55499264ba7dc0b
     text: >-
-      The connection is broken because the service is gone, or the library cannot make it.
+      The connection is broken because the service is gone, or the library cannot connect.
   - id: $page.errors.CS_ERR_INTERRUPT
     fails_in: own cases
     place: 'list of errors, CS_ERR_INTERRUPT'
@@ -145,7 +146,7 @@ errors:
     sentence: 'CS_ERR_MESSAGE_ERROR Incorrect ... received'
     sha256: 0721a478970825ac3f199be8beb3e4a424a3e672e5f2e4bed002a0d4e7fcc07c
     text: >-
-      The library received a wrong message as the reply to its authentication.
+      The library received an incorrect reply to its authentication message.
   - id: $page.errors.CS_ERR_NO_MEMORY
     fails_in: own cases
     place: 'list of errors, CS_ERR_NO_MEMORY'

@@ -5,12 +5,12 @@ clauses:
   - id: undocumented.dispatch_one.callbacks
     place: cmap_dispatch(3), CS_DISPATCH_ONE
     text: >-
-      How many callbacks a dispatch of one runs if more than one is pending. The page says
-      at least one.
+      How many callbacks CS_DISPATCH_ONE runs if several are pending. The manual page says at least
+      one.
   - id: undocumented.dispatch_all.caused_by_callbacks
     place: cmap_dispatch(3), CS_DISPATCH_ALL
     text: >-
-      Whether a dispatch of all also dispatches events that its own callbacks cause.
+      Whether CS_DISPATCH_ALL also dispatches events that its own callbacks cause.
   - id: undocumented.dispatch.finalize_in_callback
     place: cmap_dispatch(3), cmap_finalize(3)
     text: >-
@@ -18,8 +18,7 @@ clauses:
   - id: undocumented.dispatch.finalize_in_another_task
     place: cmap_dispatch(3), cmap_finalize(3)
     text: >-
-      What a dispatch does if another task or a signal's handler finalizes its connection
-      while it is in flight.
+      What a running dispatch does if another task or a signal handler finalizes its connection.
   - id: undocumented.dispatch.waiting_when_service_died
     place: cmap_dispatch(3), list of errors
     text: >-
@@ -27,16 +26,16 @@ clauses:
   - id: undocumented.order.changes
     place: cmap_dispatch(3)
     text: >-
-      Whether the callbacks of one connection come in the order of the changes.
+      Whether the callbacks of one connection run in the order of the changes.
   - id: undocumented.order.trackers
     place: cmap_track_add(3)
     text: >-
-      In which order several trackers of one connection are notified of one change.
+      The order in which several trackers of one connection are notified of one change.
   - id: undocumented.invalid_handle
     place: every page, RETURN VALUE
     text: >-
-      Which error a function returns for a finalized handle or one that was never issued.
-      The page only says that there is an error.
+      Which error a function returns for a handle that is finalized or was never issued. The manual
+      page does not specify the code.
   - id: undocumented.track_add.null_key
     place: cmap_track_add(3), key_name
     text: >-
@@ -44,21 +43,19 @@ clauses:
   - id: undocumented.track_add.empty_track_type
     place: cmap_track_add(3), track_type
     text: >-
-      Whether cmap_track_add accepts a mask without any kind of change.
+      Whether cmap_track_add accepts a mask that selects no kind of change.
   - id: undocumented.track_add.long_key
     place: cmap_track_add(3), key_name
     text: >-
-      What cmap_track_add does with a key of more than 255 characters, which no key can
-      have.
+      What cmap_track_add does with a key name that exceeds the limit of 255 characters.
   - id: undocumented.null_output
     place: every page, DESCRIPTION
     text: >-
-      What a function does if the place for its output is NULL.
+      What a function does if its output pointer is NULL.
   - id: undocumented.set.key_characters
     place: cmap_set(3), key_name
     text: >-
-      With which error cmap_set refuses a key name that has characters other than the page
-      allows.
+      Which error cmap_set returns for a key name with invalid characters.
   - id: undocumented.set.value_length
     place: cmap_set(3), value_len
     text: >-
@@ -67,7 +64,7 @@ clauses:
   - id: undocumented.adjust.not_an_integer
     place: cmap_inc(3), cmap_dec(3)
     text: >-
-      With which error the function refuses to count a value that is not an integer.
+      Which error cmap_inc and cmap_dec return for a value that is not an integer.
   - id: undocumented.fd_get.deleted_tracker
     place: cmap_fd_get(3)
     text: >-
@@ -75,23 +72,23 @@ clauses:
   - id: undocumented.stopped_service
     place: every page
     text: >-
-      What a call that asks the service does while the service is stopped.
+      What a request does while the service is suspended.
   - id: undocumented.dispatch_errno
     fails_in: own cases
     place: cmap_dispatch(3), list of errors
     text: >-
-      What a dispatch does if a call of the C library fails within it: what it returns,
-      how many callbacks run, and whether a pending event is dispatched later or lost.
+      What a dispatch does if a C library call fails inside it: what it returns, how many callbacks
+      run, and whether a pending event is dispatched later or lost.
   - id: undocumented.recorded_runs
     fails_in: own cases
     place: every page
     text: >-
-      What a run shows from its first line to its last, if its plan is recorded. Such plans hold
-      what no other clause speaks of, as each number of the statistics.
+      The complete trace of a recorded plan. These plans cover behaviour that no other clause
+      covers, such as the value of each statistic.
   - id: undocumented.looked_up_name
     place: cmap_get(3), cmap_delete(3), cmap_inc(3), cmap_dec(3), key_name
     text: >-
-      Which error a function that looks a key up returns for a name that no key can have.
+      Which error a function returns when it looks up an invalid key name.
   - id: undocumented.outputs_after_error
     place: cmap_get(3), cmap_iter_next(3)
     text: >-
@@ -99,40 +96,38 @@ clauses:
   - id: undocumented.context_unset
     place: cmap_context_get(3)
     text: >-
-      Which context a connection has before one is set.
+      The context of a connection before one is set.
   - id: undocumented.unknown_map
     place: cmap_initialize_map(3), map
     text: >-
-      With which error the function refuses a map that the page does not list, and what it
-      then leaves of the connection.
+      Which error cmap_initialize_map returns for an unknown map, and which resources it leaves
+      open.
   - id: undocumented.stats_map
     place: cmap_initialize_map(3), CMAP_MAP_STATS
     text: >-
-      What a change does on the statistics' map if the key does not begin as the keys of
-      the statistics do.
+      What happens in the statistics map when a client changes a key without the "stats." prefix.
   - id: undocumented.track_add.stats_bits
     place: cmap_track_add(3), NOTES
     text: >-
-      Whether the statistics can be tracked with a mask that has unknown bits. For the configuration
-      the page promises CS_ERR_INVALID_PARAM.
+      Whether statistics can be tracked with a mask that has undefined bits. For the configuration
+      map, the manual page specifies CS_ERR_INVALID_PARAM.
   - id: undocumented.track_add.stats_prefix
     place: cmap_track_add(3), NOTES
     text: >-
-      What a tracker of a prefix of the statistics does if its mask has only one of additions and
+      What happens if a prefix tracker in the statistics map selects only additions or only
       deletions.
   - id: undocumented.stats_types
     place: cmap_keys(7), STATS KEYS
     text: >-
-      Of which type each statistic is.
+      The type of each statistic.
   - id: undocumented.iter_order
     place: cmap_iter_next(3)
     text: >-
-      In which order an iteration returns the keys.
+      The order in which an iteration returns the keys.
   - id: undocumented.iter_init.long_prefix
     place: cmap_iter_init(3), prefix
     text: >-
-      What cmap_iter_init does with a prefix of more than 255 characters, which no key can
-      have.
+      What cmap_iter_init does with a prefix that exceeds the limit of 255 characters.
   - id: undocumented.invalid_iterator
     place: cmap_iter_next(3), cmap_iter_finalize(3), RETURN VALUE
     text: >-
@@ -141,53 +136,54 @@ clauses:
   - id: undocumented.memory_left
     place: cmap_finalize(3)
     text: >-
-      How much memory a library keeps when every connection is finalized.
+      How much memory a library keeps after every connection is finalized.
   - id: undocumented.memory_in_use
     place: every page
     text: >-
-      Whether a library's memory grows while a program repeats calls that leave nothing behind.
+      Whether a library's memory use grows while a program repeats calls that have no lasting
+      effect.
   - id: undocumented.process.signals
     place: every page
     text: >-
-      Whether the handlers of signals, the mask and the alarm are as before when a call returns or
-      calls back.
+      Whether the signal handlers, the signal mask and the alarm are unchanged when a call returns
+      or runs a callback.
   - id: undocumented.process.descriptors
     place: every page
     text: >-
-      Whether the program's descriptors keep their flags, the library's descriptors close on exec, and
-      its sockets to the service do not block.
+      Whether the program's descriptors keep their flags, the library's descriptors are
+      close-on-exec, and its sockets to the service are non-blocking.
   - id: undocumented.process.settings
     place: every page
     text: >-
-      Whether a call leaves the umask, the working directory, resource limits, the environment, the
-      locale, the seed of random(3) and the settings of its thread as they were.
+      Whether a call preserves the umask, the working directory, resource limits, the environment,
+      the locale, the seed of random(3) and the settings of its thread.
   - id: undocumented.process.signal_in_wait
     place: every page
     text: >-
-      Whether the handler of a signal runs in time if the signal comes while a call waits.
+      Whether a signal handler runs promptly if the signal arrives while a call is waiting.
   - id: undocumented.shared_files_left
     place: cmap_finalize(3)
     text: >-
-      What connections that were open when their service died leave in /dev/shm, after all
-      are finalized.
+      What remains in /dev/shm after the service dies and the client finalizes all its connections.
   - id: undocumented.shared_files_kept
     place: cmap_finalize(3)
     text: >-
-      Whether a library removes or truncates files of a living service in /dev/shm.
+      Whether a library removes or truncates the files of a running service in /dev/shm.
   - id: undocumented.abi.soname
     fails_in: own cases
     place: lib/libcmap.verso of corosync
     text: >-
-      The library's soname is libcmap.so.4. Programs that are linked with corosync's libcmap ask for it.
+      The library's soname is libcmap.so.4. Programs that are linked with corosync's libcmap require
+      this name.
   - id: undocumented.abi.symbol_versions
     fails_in: own cases
     place: lib/libcmap.versions of corosync
     text: >-
-      Functions have the symbol version COROSYNC_CMAP_1.0, or none beside one that has it. Programs that
-      are linked with corosync's libcmap ask for it.
+      The functions have the symbol version COROSYNC_CMAP_1.0. Some may be unversioned if at least
+      one has that version. Programs that are linked with corosync's libcmap require it.
   - id: undocumented.abi.functions
     fails_in: own cases
     place: corosync/cmap.h
     text: >-
-      The library has every function of the header. What others see of structures and numbers, the clauses
-      of the header judge.
+      The library exports every function that the header declares. Structures and constants are
+      covered by the cmap.h clauses.
