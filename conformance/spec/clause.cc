@@ -88,7 +88,7 @@ Pages ReadFailsIn(FieldReader& fields, const Pages& usual) {
     if (const auto op = ParseOp(word)) {
       pages.push_back(PageOf(*op));
     } else if (word != "own cases") {
-      fields.Refuse("fails_in", "expected operations of steps, own cases, or any plan");
+      fields.Refuse("fails_in", "expected step operations, \"own cases\" or \"any plan\"");
     }
   }
   return pages;
@@ -110,19 +110,20 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
   clause.sentence = fields.TextOr("sentence", "");
   clause.sha256 = fields.TextOr("sha256", "");
   const bool of_page = !clause.page.empty();
-  if (of_page && clause.sha256.size() != 64) fields.Refuse("sha256", "expected 64 digits");
+  if (of_page && clause.sha256.size() != 64)
+    fields.Refuse("sha256", "expected 64 hexadecimal digits");
   if (of_page && !clause.id.starts_with(BareName(clause.page) + ".")) {
-    fields.Refuse("id", "the id does not begin with its page");
+    fields.Refuse("id", "the id must start with the name of the clause's manual page");
   }
   clause.judged_as = fields.TextsOrNone("judged_as");
   clause.fails_in = ReadFailsIn(fields, usual_pages);
   clause.offered = fields.TextOr("offered", "");
   clause.not_judged = fields.TextOr("not_judged", "");
   if ((clause.id + clause.place + clause.text).find('$') != std::string::npos) {
-    fields.Refuse("id", "the clause has a word with $ that its row does not define");
+    fields.Refuse("id", "the clause uses a $ placeholder that its row does not define");
   }
   if (CountVerdictSources(clause) > 1) {
-    fields.Refuse("id", "at most one of judged_as, offered and not_judged may be there");
+    fields.Refuse("id", "judged_as, offered and not_judged are mutually exclusive");
   }
   if (auto error = fields.Finish()) return Error(*error);
   return clause;
@@ -132,9 +133,9 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
 ErrorOr<void> CheckJudgedAs(const ClauseRegister& clauses, const Clause& clause) {
   for (const std::string& id : clause.judged_as) {
     const Clause* base = clauses.Find(id);
-    if (base == nullptr) return Error(clause.id + " is judged as " + id + ", which there is not");
+    if (base == nullptr) return Error(clause.id + " is judged as " + id + ", which does not exist");
     if (CountVerdictSources(*base) > 0) {
-      return Error(clause.id + " is judged as " + id + ", which is not exercised itself");
+      return Error(clause.id + " is judged as " + id + ", which is not itself tested directly");
     }
   }
   return {};
@@ -168,11 +169,12 @@ ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& fi
     const Pages pages = ReadFailsIn(fields, std::nullopt);
     for (const YamlNode* entry : fields.Maps("clauses")) {
       const std::vector<YamlNode> nodes = ClausesOf(*entry, *shared, page);
-      if (nodes.empty()) fields.RefuseAt(*entry, "expected rows, or a list of shared.yaml");
+      if (nodes.empty())
+        fields.RefuseAt(*entry, "expected rows, or the name of a list in shared.yaml");
       for (const YamlNode& node : nodes) {
         auto clause = ReadClause(node, page, level, pages, file.name);
         if (!clause) return Error(clause.error());
-        if (all.Find(clause->id) != nullptr) return Error(clause->id + " is there twice");
+        if (all.Find(clause->id) != nullptr) return Error("duplicate clause " + clause->id);
         all.clauses_.push_back(std::move(*clause));
       }
     }

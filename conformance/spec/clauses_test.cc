@@ -244,22 +244,22 @@ TEST(ClausesTest, MistakesAreFound) {
   const std::string base = ClauseText("a.base", "");
   EXPECT_EQ(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.base]")), "none");
   EXPECT_EQ(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.bass]")),
-            "a.as is judged as a.bass, which there is not");
+            "a.as is judged as a.bass, which does not exist");
   EXPECT_EQ(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.base]") +
                     ClauseText("a.far", ", judged_as: [a.as]")),
-            "a.far is judged as a.as, which is not exercised itself");
+            "a.far is judged as a.as, which is not itself tested directly");
   EXPECT_EQ(
       ErrorOf(ClauseText("a.no", ", not_judged: why") + ClauseText("a.as", ", judged_as: [a.no]")),
-      "a.as is judged as a.no, which is not exercised itself");
+      "a.as is judged as a.no, which is not itself tested directly");
   EXPECT_NE(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.base], offered: cmap_set"))
-                .find("at most one of"),
+                .find("mutually exclusive"),
             std::string::npos);
-  EXPECT_EQ(ErrorOf(base + base), "a.base is there twice");
-  EXPECT_EQ(ErrorOf(ClauseText("a.$x", ", each: [{$x: b}, {$x: b}]")), "a.b is there twice");
+  EXPECT_EQ(ErrorOf(base + base), "duplicate clause a.base");
+  EXPECT_EQ(ErrorOf(ClauseText("a.$x", ", each: [{$x: b}, {$x: b}]")), "duplicate clause a.b");
   EXPECT_NE(ErrorOf(ClauseText("a.$x", ", each: [{$y: b}]")).find("its row does not define"),
             std::string::npos);
   EXPECT_EQ(ErrorOf("  - shared: erors\n"),
-            "some.yaml:2:5: expected rows, or a list of shared.yaml");
+            "some.yaml:2:5: expected rows, or the name of a list in shared.yaml");
 }
 
 }  // namespace

@@ -25,14 +25,14 @@ std::string_view WhyImpossible(int32_t mode, std::string_view code) {
   if (code != "CS_ERR_TRY_AGAIN") return {};
   switch (mode) {
     case kDispatchOne:
-      return "The call must block until a callback has run. If no event can be received now, "
-             "libcmap waits again.";
+      return "The call must block until a callback has run. If no event is available, libcmap "
+             "keeps waiting.";
     case kDispatchAll:
-      return "The call is done when no event can be received now, so libcmap returns CS_OK in "
-             "place of this code.";
+      return "The call is complete when no event is available, so libcmap returns CS_OK instead of "
+             "this code.";
     case kDispatchBlocking:
-      return "The call must block while the connection lasts. If no event can be received now, "
-             "libcmap waits again.";
+      return "The call must block while the connection is open. If no event is available, libcmap "
+             "keeps waiting.";
     default:
       return {};
   }

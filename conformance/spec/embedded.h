@@ -31,7 +31,7 @@ using EmbeddedTexts = std::span<const EmbeddedText>;
 template <typename T>
 [[nodiscard]] T Embedded(ErrorOr<T> read) {
   if (read) return std::move(*read);
-  std::fprintf(stderr, "a text that is part of this program: %s\n", read.error().c_str());
+  std::fprintf(stderr, "internal error: cannot parse a built-in file: %s\n", read.error().c_str());
   std::abort();
 }
 

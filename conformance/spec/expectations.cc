@@ -44,8 +44,8 @@ std::vector<std::string> ReadVersions(FieldReader& fields, std::string_view name
     const bool split = versions.size() > texts.size() && one.find('.') == one.npos;
     if (AreVersions(one) && !split) continue;
     fields.Refuse(name, Quoted(texts.size() == 1 ? texts[0] : one) +
-                            " names no versions; expected a version, such as 3.1.7, or a range "
-                            "from an earlier to a later one: 3.0.0..3.1.10");
+                            " is not a valid version or range; expected a version such as 3.1.7, "
+                            "or an ascending range such as 3.0.0..3.1.10");
   }
   return versions;
 }
@@ -54,7 +54,8 @@ std::vector<std::string> ReadVersions(FieldReader& fields, std::string_view name
 std::string ReadVersion(FieldReader& fields, std::string_view name) {
   const std::string text = fields.TextOr(name, "");
   if (!text.empty() && !IsVersion(text)) {
-    fields.Refuse(name, Quoted(text) + " is not one version; expected one such as 3.1.7, or no \"" +
+    fields.Refuse(name, Quoted(text) +
+                            " is not a single version; give one such as 3.1.7, or omit \"" +
                             std::string(name) + "\" if it is unknown");
   }
   return std::string(BareVersion(text));
@@ -69,8 +70,9 @@ void ReadMended(FieldReader& fields, Expectation& e) {
   const std::string version = text.substr(libqb ? kLibqb.size() : 0);
   (libqb ? e.mended_libqb : e.mended) = BareVersion(version);
   if (!IsVersion(version)) {
-    fields.Refuse("mended",
-                  Quoted(text) + " is not one version; expected one such as 3.2.0 or libqb 2.1.0");
+    fields.Refuse(
+        "mended",
+        Quoted(text) + " is not a single version; expected one such as 3.2.0 or libqb 2.1.0");
   }
 }
 
@@ -79,7 +81,7 @@ std::string ReadSince(FieldReader& fields) {
   std::string_view version = text;
   if (!text.empty() && (TakeTo(version, " ") != "libqb" || !IsVersion(version)))
     fields.Refuse("since",
-                  Quoted(text) + " is no version of libqb; expected one such as libqb 2.0.9");
+                  Quoted(text) + " is not a libqb version; expected one such as libqb 2.0.9");
   return std::string(BareVersion(version));
 }
 
@@ -92,7 +94,7 @@ std::vector<std::string> ReadOutcomes(FieldReader& fields) {
         (count != "0 callbacks" && count != "1 callback" && count != "several callbacks")) {
       continue;
     }
-    fields.Refuse("accept", "a comma splits an outcome in two; expected quotes around it: " +
+    fields.Refuse("accept", "a comma splits an outcome in two; put the outcome in quotes: " +
                                 Quoted(outcomes[i - 1] + ", " + count));
   }
   std::vector<std::string> accepted;
@@ -124,7 +126,7 @@ std::vector<std::string> ReadWords(FieldReader& fields, std::string_view name,
 
 int64_t ReadRevision(FieldReader& fields, std::string_view name) {
   const auto revision = ParseNumber<int64_t>(fields.TextOr(name, "0"));
-  if (!revision || *revision < 0) fields.Refuse(name, "expected a whole number, such as 2");
+  if (!revision || *revision < 0) fields.Refuse(name, "expected a non-negative integer, such as 2");
   return revision.value_or(0);
 }
 
@@ -144,7 +146,7 @@ void ReadLaterCalls(FieldReader& fields, Expectation& e) {
   e.after = ReadWords(fields, "after", words);
   if (e.calls.empty() && e.in.size() + e.after.size() > 0) {
     fields.Refuse(e.in.empty() ? "after" : "in",
-                  "expected the calls that fail beside it, such as calls: [recv]");
+                  "the entry must also list the calls that fail, such as calls: [recv]");
   }
 }
 
@@ -154,15 +156,16 @@ void ReadFailedCalls(FieldReader& fields, const std::vector<Situation>& situatio
   e.errnos = ReadWords(fields, "errnos", ErrnoNames());
   e.caller = ReadCaller(fields);
   if (e.caller && e.calls.empty())
-    fields.Refuse("caller", "expected the calls that fail beside it, such as calls: [recv]");
+    fields.Refuse("caller", "the entry must also list the calls that fail, such as calls: [recv]");
   const bool needs_calls = !situations.empty() && situations[0].parameter().empty() &&
                            situations[0].row().parameter == SituationParameter::kFailedCall;
   const bool is_anywhere = !e.calls.empty() && fields.Find("situation") == nullptr;
   if (needs_calls && e.calls.empty()) {
-    fields.Refuse("situation", "expected the calls that fail beside it, such as calls: [recv]");
+    fields.Refuse("situation",
+                  "the entry must also list the calls that fail, such as calls: [recv]");
   } else if (!needs_calls && !is_anywhere && e.calls.size() + e.errnos.size() > 0) {
     fields.Refuse(e.calls.empty() ? "errnos" : "calls",
-                  "expected a situation such as errno.in_request beside it, without parentheses");
+                  "the entry also needs a situation such as errno.in_request, without parentheses");
   }
 }
 
@@ -203,7 +206,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   for (const std::string& place : e.shows) {
     if (place == "shm" || place == "socket" || place == "live shm" || place == "live socket")
       continue;
-    fields.Refuse("shows", "expected shm, socket, live shm, live socket");
+    fields.Refuse("shows", "expected shm, socket, live shm or live socket");
   }
   if (!e.clause.empty() && !NamesClause(e)) {
     fields.Refuse("clause", UnknownClause(e.clause));
@@ -221,7 +224,7 @@ std::vector<std::string> ReadLacks(FieldReader& fields) {
   for (const std::string& name : lacks) {
     if (std::ranges::count(all, name) > 0) continue;
     const auto near = NearestWord(name, functions);
-    fields.Refuse("lacks", Quoted(name) + " is no function of cmap.h; " +
+    fields.Refuse("lacks", Quoted(name) + " is not a function in cmap.h; " +
                                (near ? "did you mean " + Quoted(*near) + "?"
                                      : "expected a list such as [cmap_inc, cmap_dec]"));
   }
@@ -371,9 +374,9 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
       const Expectation* const first = all.Find(expectation.clause, expectation.situation);
       if (first != nullptr && !first->NamesFault() && !expectation.NamesFault()) {
         return Error(AtPlace(file_name, node->line, node->column,
-                             "a second expectation of the clause and situation of line " +
+                             "duplicate expectation for the clause and situation of line " +
                                  std::to_string(first->line) +
-                                 "; expected one, with all outcomes in \"accept\""));
+                                 "; use one entry, and list all outcomes in \"accept\""));
       }
       all.Add(std::move(expectation));
     }

@@ -76,10 +76,8 @@ TEST(ExpectationsTest, ClauseAndSituationFindOne) {
 TEST(ExpectationsTest, MistakesNameTheirPlace) {
   EXPECT_EQ(ErrorOf("target: x\nexpectation: []\n"),
             "e.yaml:2:1: unknown field \"expectation\"; did you mean \"expectations\"?");
-  EXPECT_EQ(ErrorOf("target: x\ntarget: y\n"),
-            "e.yaml:2:1: the field \"target\" stands here twice; expected it once");
-  EXPECT_EQ(ErrorOf("compatible: yes\n"),
-            "e.yaml:1:1: \"target\" is missing; expected it in this map");
+  EXPECT_EQ(ErrorOf("target: x\ntarget: y\n"), "e.yaml:2:1: duplicate field \"target\"");
+  EXPECT_EQ(ErrorOf("compatible: yes\n"), "e.yaml:1:1: missing field \"target\"");
   EXPECT_EQ(ErrorOf("target: x\ncompatible: maybe\n"), "e.yaml:2:13: expected yes or no");
   EXPECT_NE(ErrorOf("target: [\n").find("e.yaml:"), std::string::npos);
   const std::string unknown = ErrorOf(
@@ -90,21 +88,22 @@ TEST(ExpectationsTest, MistakesNameTheirPlace) {
   EXPECT_EQ(
       ErrorOf("target: x\nexpectations:\n  - {clause: cmap_dispatch.one, accept: a, reason: b, "
               "evidence: c, shows: tcp}\n"),
-      "e.yaml:3:75: expected shm, socket, live shm, live socket");
+      "e.yaml:3:75: expected shm, socket, live shm or live socket");
   const std::string one =
       "target: x\nexpectations:\n  - {clause: cmap_dispatch.one, accept: a, reason: b, evidence: "
       "c, ";
   EXPECT_EQ(ErrorOf(one + "versions: 3.1.10..3.0.0}\n"),
-            "e.yaml:3:78: \"3.1.10..3.0.0\" names no versions; expected a version, such as 3.1.7, "
-            "or a range from an earlier to a later one: 3.0.0..3.1.10");
-  EXPECT_EQ(ErrorOf(one + "mended: soon}\n"),
-            "e.yaml:3:76: \"soon\" is not one version; expected one such as 3.2.0 or libqb 2.1.0");
+            "e.yaml:3:78: \"3.1.10..3.0.0\" is not a valid version or range; expected a version "
+            "such as 3.1.7, or an ascending range such as 3.0.0..3.1.10");
+  EXPECT_EQ(
+      ErrorOf(one + "mended: soon}\n"),
+      "e.yaml:3:76: \"soon\" is not a single version; expected one such as 3.2.0 or libqb 2.1.0");
   EXPECT_NE(ErrorOf("target: x\nexpectations:\n  - {clause: cmap_dispatch.one, accept: a}\n")
-                .find("\"reason\" is missing"),
+                .find("missing field \"reason\""),
             std::string::npos);
   EXPECT_NE(ErrorOf(std::string(kFile) +
                     "  - {clause: cmap_dispatch.all, accept: a, reason: b, evidence: c}\n")
-                .find("e.yaml:15:5: a second expectation"),
+                .find("e.yaml:15:5: duplicate expectation"),
             std::string::npos);
 }
 
@@ -145,6 +144,7 @@ TEST(ExpectationsTest, ASentenceStillNamesItsSituation) {
     EXPECT_EQ(e.accept, today->accept) << e.clause << " " << e.situation.Id();
   }
   EXPECT_EQ(SituationsIn("cmap_set.returns", "a fault struck in the call"), "fault.in_call");
+  EXPECT_EQ(SituationsIn("cmap_set.returns", "a signal's handler"), "signal.handler");
   EXPECT_EQ(
       SituationsIn("cmap_set.errors.CS_ERR_TRY_AGAIN", "The service answers so: it is overloaded."),
       "plan(cmap_set.CS_ERR_TRY_AGAIN.overload)");

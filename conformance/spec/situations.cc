@@ -85,7 +85,9 @@ std::optional<std::string> ErrorInPlanName(std::string_view stem) {
   }
   if (std::find(stems.begin(), stems.end(), stem) != stems.end()) return std::nullopt;
   const auto near = NearestWord(stem, stems);
-  return Quoted(stem) + ": expected a plan of fixtures/plans/errors or recorded, without .yaml" +
+  return Quoted(stem) +
+         ": expected the name of a plan in fixtures/plans/errors or fixtures/plans/recorded, "
+         "without .yaml" +
          (near ? "; did you mean " + Quoted(*near) + "?" : "");
 }
 
@@ -98,7 +100,7 @@ std::optional<std::string> ErrorInCellName(std::string_view cell) {
   if (auto problem = ErrorIfUnknownWord(words[1], kPending)) return problem;
   if (auto problem = ErrorIfUnknownWord(words[2], LibcCallNames())) return problem;
   if (ParseNumber<int>(words[3]).value_or(0) < 1) {
-    return Quoted(words[3]) + ": expected a number from 1";
+    return Quoted(words[3]) + ": expected a positive integer";
   }
   return ErrorIfUnknownWord(words[4], ErrnoNames());
 }
@@ -208,7 +210,7 @@ ErrorOr<Situation> ParseSituation(std::string_view text) {
     return Error("situation " + Quoted(id) + " takes no parameter");
   }
   if (!text.ends_with(')')) {
-    return Error("situation " + Quoted(text) + ": expected \")\" at its end");
+    return Error("situation " + Quoted(text) + ": missing \")\" at the end");
   }
   const std::string_view parameter = text.substr(open + 1, text.size() - open - 2);
   if (const auto problem = ErrorInParameter(row->parameter, parameter)) {

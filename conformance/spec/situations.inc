@@ -31,7 +31,7 @@ CMAPSIM_SITUATION(kFinalizedHandle, "handle.finalized", kMaybeFunction,
                   "a finalized handle")
 CMAPSIM_SITUATION(kNeverIssuedHandle, "handle.never_issued", kMaybeFunction,
                   "*.returns cmap_finalize.bad_handle undocumented.invalid_handle",
-                  "a handle never issued")
+                  "a handle that was never issued")
 CMAPSIM_SITUATION(kUncheckedHandle, "handle.unchecked", kMaybeFunction,
                   "*.returns cmap_finalize.bad_handle cmap_track_delete.bad_handle "
                   "cmap_iter_*.iter_handle undocumented.invalid_*",
@@ -39,7 +39,7 @@ CMAPSIM_SITUATION(kUncheckedHandle, "handle.unchecked", kMaybeFunction,
 CMAPSIM_SITUATION(kFinalizedIterator, "iterator.finalized", kFunction,
                   "undocumented.invalid_iterator", "a finalized iterator")
 CMAPSIM_SITUATION(kForeignIterator, "iterator.foreign", kFunction, "undocumented.invalid_iterator",
-                  "an iterator that is not the connection's")
+                  "an iterator that does not belong to the connection")
 
 // --- the service
 CMAPSIM_SITUATION(kServiceGone, "service.gone", kNone, "*.returns cmap_fd_get.poll",
@@ -81,7 +81,7 @@ CMAPSIM_SITUATION(kPrefixModified, "statistics.prefix_modified", kNone,
 // --- arguments
 CMAPSIM_SITUATION(kEmptyBuffer, "buffer.empty", kNone,
                   "cmap_get.returns cmap_get.short_buffer cmap_get.length_checked",
-                  "a buffer of no bytes")
+                  "a zero-length buffer")
 CMAPSIM_DEPARTURE(kHugeBuffer, "buffer.mebibyte", kNone, "*.returns",
                   "a buffer of a mebibyte or more")
 CMAPSIM_SITUATION(kBufferWithoutLength, "buffer.without_length", kNone, "undocumented.null_output",
@@ -91,23 +91,23 @@ CMAPSIM_SITUATION(kHugeValue, "value.mebibyte", kNone, "undocumented.set.value_l
 CMAPSIM_SITUATION(kLongValue, "value.long", kNone, "undocumented.set.value_length",
                   "a very long value")
 CMAPSIM_SITUATION(kStringWithZero, "value.string_with_zero", kNone,
-                  "undocumented.set.value_length", "a string with a zero within")
+                  "undocumented.set.value_length", "a string with an embedded NUL")
 CMAPSIM_SITUATION(kUnknownType, "value.unknown_type", kNone, "undocumented.set.value_length",
-                  "a type without a name")
+                  "an unknown value type")
 CMAPSIM_SITUATION(kWrongLength, "value.wrong_length", kNone, "undocumented.set.value_length",
                   "a length that does not fit the type")
 CMAPSIM_SITUATION(kLongName, "name.too_long", kNone, "undocumented.looked_up_name",
                   "a name that is too long")
 CMAPSIM_SITUATION(kUnusualName, "name.unusual", kNone, "undocumented.looked_up_name",
-                  "another name that no key can have")
+                  "an invalid name of at most 255 characters")
 
 // --- iterations
 CMAPSIM_DEPARTURE(kRequestBetweenOverSockets, "iteration.request_between_socket", kNone,
                   "cmap_iter_init.* cmap_iter_next.*",
-                  "over sockets, another request between init and the first next")
+                  "over sockets, another request before the first cmap_iter_next")
 CMAPSIM_DEPARTURE(kKeysCameOrWent, "iteration.keys_came_or_went", kNone,
                   "cmap_iter_init.* cmap_iter_next.*",
-                  "keys or trackers were added or deleted meanwhile")
+                  "keys or trackers were added or deleted during the iteration")
 
 // --- resources that a run leaves open
 CMAPSIM_DEPARTURE(kAfterLongName, "left.after_long_name", kNone, "cmap_finalize.closes",
@@ -115,32 +115,34 @@ CMAPSIM_DEPARTURE(kAfterLongName, "left.after_long_name", kNone, "cmap_finalize.
 CMAPSIM_DEPARTURE(kAfterFailedMap, "left.after_failed_map", kNone, "cmap_finalize.closes",
                   "after a cmap_initialize_map that failed")
 CMAPSIM_SITUATION(kLeftByUnknownMap, "left.after_unknown_map", kNone, "undocumented.unknown_map",
-                  "what a cmap_initialize_map of an unknown map leaves")
+                  "resources left open after a request for an unknown map")
 
 // --- several calls at once, and faults
 CMAPSIM_DEPARTURE(kSeveralTasks, "concurrent.tasks", kNone, "*", "several tasks")
-CMAPSIM_DEPARTURE(kConnectedAtOnce, "concurrent.connect", kNone, "*", "connections made at once")
+CMAPSIM_DEPARTURE(kConnectedAtOnce, "concurrent.connect", kNone, "*",
+                  "connections opened concurrently")
 CMAPSIM_DEPARTURE(kSharedHandle, "concurrent.handle", kNone, "*",
-                  "two requests over one handle at once")
+                  "two concurrent requests on one handle")
 CMAPSIM_DEPARTURE(kCutEvent, "concurrent.cut_event", kNone, "cmap_track_add.*",
-                  "an event cut by another dispatch")
-CMAPSIM_DEPARTURE(kSignalHandler, "signal.handler", kNone, "*", "a signal's handler")
+                  "an event truncated by a concurrent dispatch")
+CMAPSIM_DEPARTURE(kSignalHandler, "signal.handler", kNone, "*", "a signal handler")
 CMAPSIM_DEPARTURE(kHandlerWithinCall, "signal.within_call", kNone, "*",
-                  "a handler's request within another call")
+                  "a request from a signal handler during another call")
 CMAPSIM_DEPARTURE(kAfterFault, "fault.before", kNone, "*", "after a fault")
 CMAPSIM_SITUATION(kFaultInCall, "fault.in_call", kNone, "*", "a fault was injected into the call")
 CMAPSIM_DEPARTURE(kErrnoInInitialize, "errno.in_initialize", kFailedCall,
-                  "cmap_initialize*.returns", "a call failed while a connection was made")
+                  "cmap_initialize*.returns", "a C library call failed while connecting")
 CMAPSIM_DEPARTURE(kErrnoInRequest, "errno.in_request", kFailedCall, "*.returns",
-                  "a call failed in a request")
+                  "a C library call failed in a request")
 CMAPSIM_DEPARTURE(kErrnoInDispatch, "errno.in_dispatch", kFailedCall, "cmap_dispatch.returns",
-                  "a call failed in a dispatch")
+                  "a C library call failed in a dispatch")
 CMAPSIM_DEPARTURE(kErrnoInFinalize, "errno.in_finalize", kFailedCall, "cmap_finalize.returns",
-                  "a call failed while a connection was closed")
+                  "a C library call failed while disconnecting")
 // Only expectations name this one. The judge names errno.in_request.
 CMAPSIM_DEPARTURE(kAfterCutOffRequest, "fault.request_cut_off", kNone, "*",
                   "after a request that was cut off")
-CMAPSIM_DEPARTURE(kTooManyOrders, "search.gave_up", kNone, "*", "too many orders to try")
+CMAPSIM_DEPARTURE(kTooManyOrders, "search.gave_up", kNone, "*",
+                  "too many possible orderings to search")
 // Only expectations name these. Each stands for what a call returns, or for its crash, under one
 // kind of fault, whatever clause that breaks.
 CMAPSIM_DEPARTURE(kUnderSignal, "fault.signal", kNone, "*.returns", "a signal came during the call")

@@ -57,14 +57,14 @@ TEST(SituationTest, ExplainsMistakesAndSuggestsIds) {
       error("several tasks of one client"),
       "unknown situation \"several tasks of one client\"; cmapsim explain situations lists them");
   EXPECT_EQ(error("mode"), "situation \"mode\" needs a parameter: mode(MODE)");
-  EXPECT_EQ(error("mode(ONE"), "situation \"mode(ONE\": expected \")\" at its end");
+  EXPECT_EQ(error("mode(ONE"), "situation \"mode(ONE\": missing \")\" at the end");
   EXPECT_EQ(error("mode(ON)"),
             "situation \"mode\": unknown parameter \"ON\": did you mean \"ONE\"?");
   EXPECT_EQ(error("value.new(cmap_set)"), "situation \"value.new\" takes no parameter");
   EXPECT_EQ(error("function(cmap_sett)"),
             "situation \"function\": unknown parameter \"cmap_sett\": did you mean \"cmap_set\"?");
   EXPECT_EQ(error("dispatch_cell(ONE.pending.recv.0.EINTR)"),
-            "situation \"dispatch_cell\": unknown parameter \"0\": expected a number from 1");
+            "situation \"dispatch_cell\": unknown parameter \"0\": expected a positive integer");
 }
 
 // `cmapsim explain` takes ids of situations, clauses and faults, so all must differ.

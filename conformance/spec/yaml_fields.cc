@@ -7,7 +7,7 @@ inline namespace spec {
 
 FieldReader::FieldReader(const YamlNode& map, std::string_view file_name)
     : map_(map), file_name_(file_name) {
-  if (map.kind != YamlNode::Kind::kMap) RefuseAt(map, "expected fields, name: value");
+  if (map.kind != YamlNode::Kind::kMap) RefuseAt(map, "expected a map of fields (name: value)");
 }
 
 void FieldReader::RefuseAt(const YamlNode& node, std::string_view message) {
@@ -26,7 +26,7 @@ const YamlNode* FieldReader::Find(std::string_view name) {
 std::string FieldReader::Text(std::string_view name) {
   const YamlNode* node = Find(name);
   if (node == nullptr) {
-    RefuseAt(map_, "\"" + std::string(name) + "\" is missing; expected it in this map");
+    RefuseAt(map_, "missing field " + Quoted(name));
     return {};
   }
   return TextOr(name, {});
@@ -38,7 +38,7 @@ std::string FieldReader::TextOr(std::string_view name, std::string_view otherwis
   if (node->kind != YamlNode::Kind::kScalar || node->text.empty()) {
     // Report the position of the field's name, because an empty value has that of the next token.
     RefuseAt(*(node - 1), "the field " + Quoted(name) +
-                              " has no text; expected one, in quotes if it begins with [, { or #");
+                              " needs a string; put it in quotes if it starts with [, { or #");
     return {};
   }
   return node->text;
@@ -49,10 +49,10 @@ std::vector<std::string> FieldReader::TextsOrNone(std::string_view name) {
   if (node == nullptr || node->kind == YamlNode::Kind::kNull) return {};
   if (node->kind == YamlNode::Kind::kScalar) return {node->text};
   std::vector<std::string> texts;
-  if (node->kind != YamlNode::Kind::kList) RefuseAt(*node, "expected a list of texts");
+  if (node->kind != YamlNode::Kind::kList) RefuseAt(*node, "expected a list of strings");
   for (const YamlNode& item : node->children) {
     if (item.kind != YamlNode::Kind::kScalar)
-      RefuseAt(item, "expected a text, in quotes if it has \": \", [ or {");
+      RefuseAt(item, "expected a string; put it in quotes if it contains \": \", [ or {");
     texts.push_back(item.text);
   }
   return texts;
@@ -60,8 +60,7 @@ std::vector<std::string> FieldReader::TextsOrNone(std::string_view name) {
 
 std::vector<std::string> FieldReader::Texts(std::string_view name) {
   std::vector<std::string> texts = TextsOrNone(name);
-  if (texts.empty())
-    RefuseAt(map_, "\"" + std::string(name) + "\" is missing; expected it in this map");
+  if (texts.empty()) RefuseAt(map_, "missing field " + Quoted(name));
   return texts;
 }
 
@@ -90,7 +89,7 @@ std::optional<std::string> FieldReader::Finish() {
                        "unknown field " + Quoted(name.text) + "; " + Suggestion(name.text, known));
       }
       if (Find(name.text) == &map_.children[i + 1]) continue;
-      RefuseAt(name, "the field \"" + name.text + "\" stands here twice; expected it once");
+      RefuseAt(name, "duplicate field " + Quoted(name.text));
     }
   }
   return error_;
