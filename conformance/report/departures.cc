@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <string>
 #include <vector>
 
 #include "conformance/spec/clause.h"
@@ -13,121 +14,199 @@ inline namespace report {
 namespace {
 
 using Alike = std::vector<const Expectation*>;
+using Words = std::vector<std::string>;
+
+const Clause& ClauseOfEntry(const Expectation& e) { return *ClauseRegister::Get().Find(e.clause); }
 
 bool IsDeparture(const Expectation& e) {
-  const Clause* clause = ClauseRegister::Get().Find(e.clause);
-  return e.calls.empty() && clause->level != ClauseLevel::kUndocumented;
+  return e.calls.empty() && ClauseOfEntry(e).level != ClauseLevel::kUndocumented;
 }
 
-std::string SituationInWords(const Expectation& e) {
-  return e.situation.IsUsual() ? "always" : e.situation.Sentence();
-}
-
-// Departures with the same reason, in the order of their first ones.
-auto DeparturesByReason(const Expectations& expectations) {
+// Groups the entries by a key, in the order of their first ones.
+InOrder<std::string, Alike> GroupedBy(const Alike& entries, const auto& key_of) {
   InOrder<std::string, Alike> groups;
-  for (const Expectation& e : expectations.list()) {
-    if (IsDeparture(e)) groups[e.reason].push_back(&e);
-  }
+  for (const Expectation* e : entries) groups[key_of(*e)].push_back(e);
   return groups;
 }
 
-std::string AcceptedOutcomes(const Expectation& e) {
-  return fmt::format("`{}`", fmt::join(e.accept, "`, or `"));
-}
-
-std::string LinkTo(const std::string& plan) {
-  return "[" + plan.substr(plan.rfind('/') + 1) + "](../../" + plan + ")";
-}
-
-// Returns a text such as "simulated over shm and socket; live over shm". If the expectation names
-// no places, this is the transport of the plan.
-std::string DescribeAffectedTargets(const Expectation& e, const std::string& plan) {
-  std::string simulated;
-  std::string live;
-  for (const std::string& place : e.shows) {
-    const bool is_live = place.starts_with("live ");
-    AddListed(is_live ? live : simulated, place.substr(is_live ? 5 : 0), " and ");
+// Returns the distinct texts that `text_of` gives for the entries, except the empty one.
+Words DistinctTexts(const auto& entries, const auto& text_of) {
+  Words texts;
+  for (const auto* entry : entries) {
+    if (const std::string text = text_of(*entry); !text.empty()) AddIfNew(text, texts);
   }
-  if (e.shows.empty()) simulated = plan.find("\ntransport: socket") == plan.npos ? "shm" : "socket";
-  std::string out;
-  if (!simulated.empty()) out = "simulated over " + simulated;
-  if (!live.empty()) AddListed(out, "live over " + live, "; ");
-  if (e.shows.empty()) out += "; elsewhere not recorded";
-  return out;
+  return texts;
 }
 
-std::string FormatPromise(const Expectation& e) {
-  const Clause& clause = *ClauseRegister::Get().Find(e.clause);
-  return "- **`" + clause.id + "`** (" + clause.page + ", " + clause.place +
-         ") promises: " + clause.text + "\n";
-}
-
-std::string FormatDepartureGroup(const Expectations& all, const Alike& group,
-                                 const ReadTextFn& read) {
-  std::vector<std::string> clauses;
-  std::vector<std::string> situations;
-  for (const Expectation* e : group) {
-    AddIfNew(e->clause, clauses);
-    if (!e->situation.IsUsual()) AddIfNew(SituationInWords(*e), situations);
-  }
-  std::string out =
-      fmt::format("### {}{}\n\nWhy: {}\n\n", clauses.size() == 1 ? "`" + clauses[0] + "`: " : "",
-                  situations.empty() ? SituationInWords(*group[0])
-                                     : fmt::format("{}", fmt::join(situations, "; ")),
-                  group[0]->reason);
-  for (const Expectation* e : group) {
-    out += FormatPromise(*e) + "  " + all.target + " " + VersionWords(e->versions) +
-           (e->accept.size() > 1 ? " gives one of " : " gives ") + AcceptedOutcomes(*e) +
-           (situations.size() > 1 ? " (" + SituationInWords(*e) + "): " : ": ") +
-           DescribeAffectedTargets(*e, read(e->evidence)) + "; " + LinkTo(e->evidence) + ".\n";
-  }
-  return out + "\n";
-}
-
-// Escapes a text for a cell of a table.
-std::string EscapeBars(std::string text) {
-  for (size_t at = text.find('|'); at != text.npos; at = text.find('|', at + 2))
-    text.insert(at, "\\");
+// "a, b or c"
+std::string Alternatives(const Words& words) {
+  std::string text;
+  for (size_t i = 0; i < words.size(); ++i)
+    AddListed(text, words[i], i + 1 == words.size() ? " or " : ", ");
   return text;
 }
 
-// ", in cmap_get, after cmap_set or wrong result"
-std::string FormatConditions(const Expectation& e) {
-  return (e.in.empty() ? "" : fmt::format(", in {}", fmt::join(e.in, " or "))) +
-         (e.after.empty() ? "" : fmt::format(", after {}", fmt::join(e.after, " or ")));
+std::string AsCode(const std::string& text) { return "`" + text + "`"; }
+
+std::string AcceptedOutcomes(const Expectation& e) {
+  Words outcomes;
+  for (const std::string& outcome : e.accept) outcomes.push_back(AsCode(outcome));
+  return Alternatives(outcomes);
 }
 
-std::string FormatFailedCalls(const Expectations& all) {
-  std::string rows;
-  for (const Expectation& e : all.list()) {
-    if (e.calls.empty()) continue;
-    rows += fmt::format("| `{}`: {} | {}{} | {} | {} | {} | {} |\n", e.clause, SituationInWords(e),
-                        fmt::join(e.calls, ", "),
-                        e.caller ? fmt::format(" of {}", LibraryName(*e.caller)) : "",
-                        e.errnos.empty() ? "any" : fmt::format("{}", fmt::join(e.errnos, ", ")),
-                        EscapeBars(AcceptedOutcomes(e) + FormatConditions(e)), EscapeBars(e.reason),
-                        LinkTo(e.evidence));
+// Links to the plans of expectations or known findings, in parentheses.
+std::string LinksToPlans(const auto& entries) {
+  const Words links = DistinctTexts(entries, [](const auto& entry) {
+    const std::string& plan = entry.evidence;
+    return "[" + plan.substr(plan.rfind('/') + 1) + "](../../" + plan + ")";
+  });
+  return fmt::format("({})", fmt::join(links, ", "));
+}
+
+// Names each situation once, with its functions: "a finalized handle (cmap_set, cmap_get)".
+// Empty: there is only the usual situation.
+std::string SituationsInWords(const Alike& entries) {
+  InOrder<std::string, Words> functions;
+  for (const Expectation* e : entries) {
+    const Situation& situation = e->situation;
+    if (situation.IsUsual()) continue;
+    const std::string sentence(situation.row().sentence);
+    const bool has_function = !sentence.empty() && !situation.parameter().empty();
+    Words& names = functions[has_function ? sentence : situation.Sentence()];
+    if (has_function) AddIfNew(situation.parameter(), names);
   }
-  if (rows.empty()) return rows;
-  return "## After a failed call of the C library\n\nEach entry covers the call that was hit, and "
-         "later calls of its connection.\n\n"
-         "| where | calls | errnos | what happens | why | plan |\n|---|---|---|---|---|---|\n" +
-         rows + "\n";
+  std::string text;
+  for (const auto& [sentence, names] : functions) {
+    AddListed(text, sentence, "; ");
+    if (!names.empty()) text += fmt::format(" ({})", fmt::join(names, ", "));
+  }
+  return text;
 }
 
-std::string FormatUndocumented(const Expectations& all) {
-  std::string out;
+// Returns a sentence that says where the departure was observed, after a space. Empty: everywhere.
+std::string NoteOnTargets(const Expectation& e, const ReadTextFn& read) {
+  if (e.shows.empty()) {
+    const bool has_sockets = read(e.evidence).find("\ntransport: socket") != std::string::npos;
+    return fmt::format(" Observed in simulation over `{}`; other targets are not recorded.",
+                       has_sockets ? "socket" : "shm");
+  }
+  Words simulated;
+  Words live;
+  for (const std::string& place : e.shows) {
+    const bool is_live = place.starts_with("live ");
+    AddIfNew(AsCode(place.substr(is_live ? 5 : 0)), is_live ? live : simulated);
+  }
+  constexpr size_t kTransports = 2;
+  if (simulated.size() == kTransports && live.size() == kTransports) return "";
+  if (simulated == live) return " Observed only over " + live[0] + ".";
+  if (simulated.size() == kTransports && live.empty()) return " Observed only in simulation.";
+  std::string text;
+  if (!simulated.empty())
+    text = fmt::format("in simulation over {}", fmt::join(simulated, " and "));
+  if (!live.empty())
+    AddListed(text, fmt::format("live over {}", fmt::join(live, " and ")), ", and ");
+  return " Observed only " + text + ".";
+}
+
+// Formats the departures that have one reason. `usual` has the versions that need no mention.
+std::string FormatCause(const Alike& cause, const Words& usual, const ReadTextFn& read) {
+  const auto id_of = [](const Expectation& e) { return AsCode(e.clause); };
+  const auto situation_of = [](const Expectation& e) { return SituationsInWords({&e}); };
+  const auto notes_of = [&](const Expectation& e) {
+    const std::string versions = e.versions.empty() ? "not recorded" : VersionWords(e.versions);
+    return (e.versions == usual ? "" : " Versions: " + versions + ".") + NoteOnTargets(e, read);
+  };
+  const bool shares_notes = GroupedBy(cause, notes_of).size() == 1;
+  const bool names_situations = DistinctTexts(cause, situation_of).size() > 1;
+  const auto result_of = [&](const Expectation& e) {
+    const bool is_named = names_situations && !e.situation.IsUsual();
+    return "Result" + (is_named ? " (" + situation_of(e) + ")" : "") + ": " + AcceptedOutcomes(e);
+  };
+
+  const Words clauses = DistinctTexts(cause, id_of);
+  std::string heading = clauses.size() == 1 ? clauses[0] : "";
+  if (const std::string situations = SituationsInWords(cause); !situations.empty())
+    AddListed(heading, situations, ": ");
+  std::string out = fmt::format("### {}\n\n{}{}\n\n", heading.empty() ? clauses[0] : heading,
+                                cause[0]->reason, shares_notes ? notes_of(*cause[0]) : "");
+  // Clauses with the same text and the same result share an item, and so do the results of one
+  // clause.
+  const auto alike = GroupedBy(cause, [&](const Expectation& e) {
+    return ClauseOfEntry(e).text + result_of(e) + notes_of(e);
+  });
+  InOrder<std::string, std::string> items;
+  for (const auto& [key, same] : alike) {
+    const Expectation& e = *same[0];
+    const std::string ids = fmt::format("{}", fmt::join(DistinctTexts(same, id_of), ", "));
+    items["- " + ids + ": " + ClauseOfEntry(e).text + "\n"] += fmt::format(
+        "  {} {}.{}\n", result_of(e), LinksToPlans(same), shares_notes ? "" : notes_of(e));
+  }
+  for (const auto& [clause, results] : items) out += clause + results;
+  return out + "\n";
+}
+
+std::string FormatViolations(const Alike& departures, const ReadTextFn& read) {
+  if (departures.empty()) return "";
+  const auto causes = GroupedBy(departures, [](const Expectation& e) { return e.reason; });
+  const Words& usual = departures[0]->versions;
+  std::string out = fmt::format(
+      "## Departures from the manual pages\n\n"
+      "These {} have {}.\n"
+      "Each section gives the cause, and then the violated clauses with the actual result.\n"
+      "Unless noted otherwise, a departure was observed both in simulation and live, over both "
+      "transports (`shm` and `socket`).\n",
+      Count(departures.size(), "departure"), Count(causes.size(), "cause"));
+  if (!usual.empty()) out += "The affected versions are " + VersionWords(usual) + ".\n";
+  out += "\n";
+  for (const auto& [reason, cause] : causes) out += FormatCause(cause, usual, read);
+  return out;
+}
+
+std::string FormatFailedCall(const Expectation& e) {
+  return fmt::format("- **{} fails{}{}.** {}\n  Result{}{}: {} {}.\n", Alternatives(e.calls),
+                     e.caller ? fmt::format(" in {}", LibraryName(*e.caller)) : "",
+                     e.errnos.empty() ? "" : " with " + Alternatives(e.errnos), e.reason,
+                     e.in.empty() ? "" : " in " + Alternatives(e.in),
+                     e.after.empty() ? "" : " after " + Alternatives(e.after), AcceptedOutcomes(e),
+                     LinksToPlans(Alike{&e}));
+}
+
+std::string FormatFailedCalls(const Alike& entries) {
+  if (entries.empty()) return "";
+  std::string out =
+      "## After a failed C library call\n\n"
+      "Each entry covers the libcmap call in which the failure occurred, and later calls on the "
+      "same connection.\nAn entry that names no errno applies to all errnos.\n\n";
+  const auto heading_of = [](const Expectation& e) {
+    return AsCode(e.clause) + (e.situation.IsUsual() ? "" : ": " + e.situation.Sentence());
+  };
+  for (const auto& [heading, group] : GroupedBy(entries, heading_of)) {
+    out += "### " + heading + "\n\n";
+    for (const Expectation* e : group) out += FormatFailedCall(*e);
+    out += "\n";
+  }
+  return out;
+}
+
+std::string FormatUndocumented(const Alike& entries) {
+  if (entries.empty()) return "";
+  std::string out =
+      "## Undocumented behaviour\n\n"
+      "Each section names a behaviour that the manual pages do not specify, and gives the actual "
+      "result and its reason.\n\n";
+  const auto result_of = [](const Expectation& e) { return AcceptedOutcomes(e) + e.reason; };
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
-    std::string rows;
-    for (const Expectation& e : all.list()) {
-      if (e.clause != clause.id || !e.calls.empty() || IsDeparture(e)) continue;
-      rows += "| " + EscapeBars(SituationInWords(e)) + " | " + EscapeBars(AcceptedOutcomes(e)) +
-              " | " + EscapeBars(e.reason) + " | " + LinkTo(e.evidence) + " |\n";
+    Alike own = entries;
+    std::erase_if(own, [&clause](const Expectation* e) { return e->clause != clause.id; });
+    if (own.empty()) continue;
+    out += "### " + AsCode(clause.id) + "\n\n" + clause.text + "\n\n";
+    for (const auto& [key, same] : GroupedBy(own, result_of)) {
+      const std::string situations = SituationsInWords(same);
+      out += fmt::format("- {}Result: {} {}.\n  {}\n",
+                         situations.empty() ? "" : "Situation: " + situations + ".\n  ",
+                         AcceptedOutcomes(*same[0]), LinksToPlans(same), same[0]->reason);
     }
-    if (rows.empty()) continue;
-    out += "### `" + clause.id + "`\n\n" + clause.text + " (" + clause.place +
-           ")\n\n| situation | what happens | why | plan |\n|---|---|---|---|\n" + rows + "\n";
+    out += "\n";
   }
   return out;
 }
@@ -135,38 +214,56 @@ std::string FormatUndocumented(const Expectations& all) {
 }  // namespace
 
 std::string FormatUnderFaults(const KnownFindings& known) {
-  std::string out =
-      "\n## Under faults\n\nWhat `cmapsim sweep` finds under one fault of the client's host, and "
-      "the fault does not excuse.\n"
-      "A finding names what goes wrong, the function, the fault and the transport; * stands for "
-      "any.\n"
-      "Each was simulated, unless [observed.md](observed.md) says more.\n\n| finding | why | plan "
-      "|\n|---|---|---|\n";
+  // Many reasons differ only in their first sentence, the trigger. Print the rest once.
+  using Findings = std::vector<const KnownFinding*>;
+  InOrder<std::string, InOrder<std::string, Findings>> by_effect;
   for (const KnownFinding& finding : known.list) {
-    out += "| `" + EscapeBars(finding.id.text()) + "` | " + EscapeBars(finding.reason) + " | " +
-           LinkTo(finding.evidence) + " |\n";
+    const size_t stop = finding.reason.find(". ");
+    const size_t end = stop == std::string::npos ? finding.reason.size() : stop + 1;
+    const std::string trigger = finding.reason.substr(0, end);
+    const std::string effect = finding.reason.substr(end);
+    by_effect[effect][trigger].push_back(&finding);
   }
-  return out;
+  std::string shared;
+  std::string others;
+  for (const auto& [effect, triggers] : by_effect) {
+    const bool is_shared = !effect.empty() && triggers.size() > 1;
+    if (is_shared) shared += "\nThe following faults have the same effect." + effect + "\n\n";
+    for (const auto& [trigger, findings] : triggers) {
+      const Words ids = DistinctTexts(findings, [](const KnownFinding& finding) {
+        return AsCode(std::string(finding.id.text()));
+      });
+      (is_shared ? shared : others) +=
+          fmt::format("- {} {}.\n  {}{}\n", fmt::join(ids, ", "), LinksToPlans(findings), trigger,
+                      is_shared ? "" : effect);
+    }
+  }
+  return "\n## Findings of sweeps\n\n"
+         "`cmapsim sweep` finds these defects by injecting a single fault on the client's host.\n"
+         "A finding names the symptom, the function, the fault and the transport, and `*` matches "
+         "anything.\n"
+         "They were observed only in simulation, unless [observed.md](observed.md) says "
+         "otherwise.\n" +
+         (shared.empty() ? "" : "\n### Findings with a common effect\n" + shared) +
+         (others.empty() ? "" : "\n### Other findings\n\n" + others);
 }
 
 std::string FormatDepartures(const Expectations& expectations, const ReadTextFn& read) {
-  const auto groups = DeparturesByReason(expectations);
-  size_t count = 0;
-  for (const auto& [cause, group] : groups) count += group.size();
+  Alike departures;
+  Alike failed_calls;
+  Alike undocumented;
+  for (const Expectation& e : expectations.list())
+    (!e.calls.empty() ? failed_calls : IsDeparture(e) ? departures : undocumented).push_back(&e);
   std::string out =
       "<!-- Made by `bazel run //docs:departures` from the expectations: edit those. -->\n"
-      "# Departures\n\nWhere " +
+      "# Departures\n\nThis page lists where " +
       expectations.target +
-      " departs from its manual pages, as the clauses restate them, and what it does where they "
-      "are silent.\n"
-      "Each entry is an expectation with a plan that shows it. Tests run every one of these "
-      "plans.\n"
-      "`cmapsim replay` runs a plan again, and `cmapsim explain` explains a clause.\n\n## Where it "
-      "departs\n\n" +
-      Count(count, "departure") + " from clauses, with " + Count(groups.size(), "cause") + ".\n\n";
-  for (const auto& [cause, group] : groups) out += FormatDepartureGroup(expectations, group, read);
-  out += FormatFailedCalls(expectations) + "## Where the pages are silent\n\n" +
-         FormatUndocumented(expectations);
+      " differs from its manual pages, and what it does where they specify nothing.\n"
+      "Each entry links to a plan that reproduces it, which you can run with `cmapsim replay`; "
+      "cmapsim's tests run all of these plans.\n"
+      "`cmapsim explain CLAUSE` shows which part of a manual page a clause comes from.\n\n" +
+      FormatViolations(departures, read) + FormatFailedCalls(failed_calls) +
+      FormatUndocumented(undocumented);
   while (out.ends_with("\n\n")) out.pop_back();
   return out;
 }

@@ -17,13 +17,28 @@ constexpr char kFile[] =
     "     reason: There is one queue., evidence: fixtures/plans/order.yaml}\n";
 
 // //docs:departures_test compares the whole page. This test has what corosync's entries lack.
-TEST(DeparturesTest, NameTheTransportOfTheirPlanWithoutARecordAndEscapeBars) {
+TEST(DeparturesTest, NameTheTransportOfTheirPlanWithoutARecord) {
   const auto expectations = LoadExpectations(kFile, "e.yaml");
   ASSERT_TRUE(expectations) << expectations.error();
   const std::string text = FormatDepartures(
       *expectations, [](const std::string& /*path*/) { return "# Short.\ntransport: socket\n"; });
-  EXPECT_TRUE(made_up::Has(text, ": simulated over socket; elsewhere not recorded; [short.yaml]"));
-  EXPECT_TRUE(made_up::Has(text, "| always | `a \\| b` | There is one queue. | "));
+  EXPECT_TRUE(made_up::Has(text, "over `socket`; other targets are not recorded."));
+  EXPECT_TRUE(made_up::Has(text, "Result: `CS_OK` ([short.yaml]"));
+  EXPECT_TRUE(made_up::Has(text, "- Result: `a | b` ([order.yaml]"));
+}
+
+TEST(DeparturesTest, NameVersionsAndTargetsThatDifferFromTheUsualOnes) {
+  const std::string file =
+      std::string(kFile) +
+      "  - {clause: cmap_inc.returns, accept: crash, versions: 1.3, shows: [shm, live socket],\n"
+      "     reason: It overflows., evidence: fixtures/plans/inc.yaml}\n";
+  const auto expectations = LoadExpectations(file, "e.yaml");
+  ASSERT_TRUE(expectations) << expectations.error();
+  const std::string text =
+      FormatDepartures(*expectations, [](const std::string& /*path*/) { return ""; });
+  EXPECT_TRUE(made_up::Has(text, "The affected versions are 1.2."));
+  EXPECT_TRUE(made_up::Has(text, "It overflows. Versions: 1.3."));
+  EXPECT_TRUE(made_up::Has(text, "in simulation over `shm`, and live over `socket`."));
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ std::string ReadFile(const std::string& path) {
   std::string text((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
   if (text.empty()) {
     std::cerr << "departures: " << path
-              << " is not there: evidence of an expectation must be a plan\n";
+              << " is missing or empty; the evidence of an expectation must be a plan file\n";
     std::exit(2);
   }
   return text;
