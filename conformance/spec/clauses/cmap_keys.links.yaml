@@ -1,4 +1,5 @@
-# The promises of cmap_keys(7) on the statistics of links and connections. cmap_keys.yaml has the others.
+# The promises of cmap_keys(7) on the statistics of links and connections. cmap_keys.yaml has the
+# others.
 page: cmap_keys(7)
 fails_in: [initialize_map]
 clauses:

@@ -1,5 +1,5 @@
-# Behaviour about which the manual pages are silent. Expectations record what corosync does. These clauses can
-# fail only by the verdict *compatible*.
+# Behaviour about which the manual pages are silent. Expectations record what corosync does. These
+# clauses can fail only by the verdict *compatible*.
 level: undocumented
 clauses:
   - id: undocumented.dispatch_one.callbacks
