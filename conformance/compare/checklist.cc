@@ -189,7 +189,7 @@ std::string FormatChecklist(const std::vector<ResultFile>& files) {
       title,
       {std::move(targets),
        std::move(to_mend),
-       {"Known departures that no longer show", ListClausesWith(files, Verdict::kUnexpectedPass)},
+       {"Known departures that no longer occur", ListClausesWith(files, Verdict::kUnexpectedPass)},
        {"Flaky: run the check again", ListClausesWith(files, Verdict::kFlaky)},
        {"Too little evidence", LackingClauses(files)},
        {"Known departures", ListKnownDepartures(files)}});

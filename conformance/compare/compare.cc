@@ -75,7 +75,7 @@ class Pair {
     if (!before_.has_situations || !after_.has_situations) {
       out_.notes.push_back(after_.target.name + ": " +
                            (before_.has_situations ? "the new" : "the old") +
-                           " file has no situations; compared by clause");
+                           " file does not record situations, so only clauses are compared");
       return CompareClauses();
     }
     for (const SituationSummary& met : before_.situations) old_[{met.clause, met.situation}] = &met;
@@ -113,7 +113,7 @@ class Pair {
   }
 
   static std::string DescribeVerdict(const RecordedTarget& target, const SituationSummary* met) {
-    if (met == nullptr) return "not met";
+    if (met == nullptr) return "not reached";
     if (!IsBad(target, *met))
       return fmt::format("{} in {}", VerdictName(met->verdict), FormatCaseCount(met->cases));
     const Verdict verdict = IsFinding(met->verdict) ? met->verdict : met->compatible;
@@ -216,7 +216,8 @@ class Pair {
     std::string come = missing(now, before);
     if (gone.empty() && come.empty()) return;
     Add(Kind::kOutcomeChanged, now.clause, now.situation,
-        gone.empty() ? "never so" : std::move(gone), come.empty() ? "never so" : std::move(come));
+        gone.empty() ? "did not occur" : std::move(gone),
+        come.empty() ? "did not occur" : std::move(come));
   }
 
   void CompareLostSituation(const SituationSummary& before) {
@@ -426,7 +427,7 @@ std::string DescribeOmission(const RecordedTarget& old, const RecordedTarget& no
       return file == inputs.end() ? "" : file->sha256;
     };
     const bool hides = !expectations(now).empty() && expectations(now) != expectations(old);
-    return hides ? "it has other expectations" : "";
+    return hides ? "it uses a different expectations file" : "";
   }
   const std::string why = OmissionByOptions(old.identity, now.identity, SearchSubject::kCluster);
   // A table has its own failures, and its plan is the configuration under test.
@@ -457,7 +458,7 @@ void DowngradeUnprovenFixes(const Record& old, const Record& now, Comparison& ou
     if (change.target != ComparedName(now) || !is_fix || HasRepeatedPlanOf(now, change.clause))
       continue;
     change.kind = Kind::kNotRetested;
-    AddIfNew(change.target + ": the new search cannot show a fix: " + why, out.notes);
+    AddIfNew(change.target + ": the new search cannot confirm a fix: " + why, out.notes);
   }
 }
 

@@ -196,8 +196,7 @@ TEST(Compare, MatchesByClauseIfAFileHasNoSituations) {
   const Comparison comparison = Compare(
       {old}, {Target({SituationWith("a", kFail, 100, 4), SituationWith("b", kPass, 100)}, 2)});
   EXPECT_EQ(KindsOfChanges(comparison), List{Kind::kNewlyFailing});
-  EXPECT_NE(FormatComparison(comparison).find("has no situations; compared by clause"),
-            std::string::npos);
+  EXPECT_NE(FormatComparison(comparison).find("does not record situations"), std::string::npos);
 }
 
 TEST(Compare, SaysThatNoTargetIsInBoth) {

@@ -72,19 +72,19 @@ std::string OmissionByOptions(const Identity& before, const Identity& after,
     if (text.ends_with(kSampleMark)) text.remove_suffix(kSampleMark.size());
     return SplitSearch(text, subject);
   };
-  if (after.shard.search.ends_with(kSampleMark)) return "it is a sample";
+  if (after.shard.search.ends_with(kSampleMark)) return "it injected only a sample of the faults";
   const SearchWords old = words_of(before);
   const SearchWords now = words_of(after);
   for (const std::string& word : now.options) {
     // A result does not say which findings --again has repeated.
     const bool is_new = !IsListed(word, old.options) || OptionNameIn(word) == "--again";
-    if (is_new && !IsListed(OptionNameIn(word), kWideningOptions)) return "it has " + word;
+    if (is_new && !IsListed(OptionNameIn(word), kWideningOptions)) return "it uses " + word;
   }
   for (const std::string& word : old.options) {
     if (!IsListed(word, now.options) && !IsListed(OptionNameIn(word), kNarrowingOptions))
-      return "it has no " + word;
+      return "it does not use " + word;
   }
-  return old.arguments == now.arguments ? "" : "the program has other arguments";
+  return old.arguments == now.arguments ? "" : "the program has different arguments";
 }
 
 std::string OmissionByInputs(const Identity& before, const Identity& after) {

@@ -12,14 +12,14 @@ ErrorOr<void> CheckReportable(const std::vector<ResultFile>& files) {
   size_t targets = 0;
   for (const ResultFile& file : files) {
     if (file.targets.empty() && file.searches.empty()) {
-      return Error(file.path + ": has no results of any target");
+      return Error(file.path + ": contains no results");
     }
     targets += file.targets.size();
     for (const RecordedTarget& target : file.targets) {
       if (target.format > 0) continue;
       return Error(file.path +
-                   ": an earlier version of cmapsim wrote it, without what a report "
-                   "shows; check again with this one");
+                   ": written by an older version of cmapsim, without the data that a report "
+                   "needs; rerun the check with this version");
     }
   }
   if (targets <= kMostReportTargets) return {};

@@ -19,17 +19,18 @@ namespace {
 
 void CheckShard(const ShardIdentity& shard, const std::string& place) {
   if (shard.index < 1 || shard.index > shard.count)
-    throw WrongJson(place + ".identity.shard.index: expected a number from 1 to the count");
+    throw WrongJson(place + ".identity.shard.index: expected a number from 1 to the shard count");
 }
 
 void ReadTarget(const nlohmann::json& json, const std::string& place, RecordedTarget& target) {
   if (json.contains("format") && json["format"].is_number() && json["format"] > kResultFormat) {
-    throw WrongJson("a later version of cmapsim wrote it, in format " + json["format"].dump() +
-                    ", and this one reads up to " + std::to_string(kResultFormat));
+    throw WrongJson("written by a newer version of cmapsim in format " + json["format"].dump() +
+                    ", but this version supports only formats up to " +
+                    std::to_string(kResultFormat));
   }
   if (json.contains("search")) {
     throw WrongJson(
-        "these are results of a program, which only `cmapsim report` and `compare` read");
+        "these are the results of a program, which only `cmapsim report` and `compare` can read");
   }
   target.format = 0;
   target.has_ids = json.contains("ids");
@@ -47,11 +48,11 @@ void ReadSearch(const nlohmann::json& json, const std::string& place, RecordedSe
 
 // What stands where the parser stopped.
 std::string WhyNoJson(std::string_view text, size_t stop) {
-  if (text.find_first_not_of(" \t\r\n") == text.npos) return "it is empty";
-  if (stop >= text.size()) return "it is cut off there";
+  if (text.find_first_not_of(" \t\r\n") == text.npos) return "the file is empty";
+  if (stop >= text.size()) return "unexpected end of file";
   std::string_view line = text.substr(stop == 0 ? 0 : text.rfind('\n', stop - 1) + 1);
   line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
-  return Quoted(TakeTo(line, "\r\n")) + " cannot stand there";
+  return "syntax error in " + Quoted(TakeTo(line, "\r\n"));
 }
 
 }  // namespace
@@ -62,14 +63,14 @@ ErrorOr<ResultFile> ReadResults(std::string_view bytes, const std::string& path,
   const auto refused = [&file](const std::string& why) {
     const char* const writer = file.searches.empty() ? "check --format=json --output=PATH"
                                                      : "sweep --json=PATH -- PROGRAM";
-    return Error(file.path + why + "; expected what `cmapsim " + writer + "` writes");
+    return Error(file.path + why + "; expected a file written by `cmapsim " + writer + "`");
   };
   const auto decoded = DecodeText(bytes);
   if (!decoded) return Error(path + ": " + decoded.error());
   const std::string_view text = *decoded;
   try {
     const nlohmann::json json = nlohmann::json::parse(text);
-    if (!json.is_array()) return refused(": it is no list of targets");
+    if (!json.is_array()) return refused(": not a JSON array of targets");
     for (size_t i = 0; i < json.size(); ++i) {
       if (kinds == ResultKinds::kOnlyTargets || !json[i].contains("search")) {
         ReadTarget(json[i], "target " + std::to_string(i + 1), file.targets.emplace_back());
@@ -80,7 +81,7 @@ ErrorOr<ResultFile> ReadResults(std::string_view bytes, const std::string& path,
   } catch (const nlohmann::json::parse_error& e) {
     const size_t stop = std::min(std::max<size_t>(e.byte, 1) - 1, text.size());
     const auto line = 1 + std::ranges::count(text.substr(0, stop), '\n');
-    return refused(":" + std::to_string(line) + ": is no JSON: " + WhyNoJson(text, stop));
+    return refused(":" + std::to_string(line) + ": invalid JSON: " + WhyNoJson(text, stop));
   } catch (const nlohmann::json::exception& e) {
     return refused(std::string(": ") + e.what());
   } catch (const WrongJson& wrong) {

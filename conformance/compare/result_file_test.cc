@@ -137,15 +137,15 @@ std::string Replaced(std::string_view from, std::string_view to) {
 }
 
 TEST(ReadResults, SaysWhatIsWrongAndWhere) {
-  EXPECT_TRUE(ErrorOf(std::string(kFile.substr(0, 100))).starts_with("old.json:3: is no JSON"));
-  EXPECT_TRUE(ErrorOf("{}").starts_with("old.json: it is no list of targets"));
+  EXPECT_TRUE(ErrorOf(std::string(kFile.substr(0, 100))).starts_with("old.json:3: invalid JSON"));
+  EXPECT_TRUE(ErrorOf("{}").starts_with("old.json: not a JSON array of targets"));
   EXPECT_TRUE(
       ErrorOf(Replaced("\"seed\": 3,", "")).starts_with("old.json: target 1: seed is missing"));
   EXPECT_TRUE(ErrorOf(Replaced("\"cases\": 3", "\"cases\": \"3\""))
                   .starts_with("old.json: target 1.results[1].cases: expected a number"));
   EXPECT_TRUE(ErrorOf(Replaced("\"fail\"", "\"fails\"")).find("fails is no verdict") !=
               std::string::npos);
-  EXPECT_TRUE(ErrorOf("").starts_with("old.json:1: is no JSON"));
+  EXPECT_TRUE(ErrorOf("").starts_with("old.json:1: invalid JSON"));
 }
 
 }  // namespace

@@ -71,16 +71,17 @@ Json DurationSchema() {
 
 // The definitions to which the rest of a plan's schema refers.
 Json Definitions() {
-  return {
-      {"duration",
-       WithDescription(DurationSchema(),
-                       "A number and ns, us, ms, s, m, h or d, as in 1.5s or 1h30m; or 0.")},
-      // Allow numbers and booleans too, because YAML reads a key such as 12 or true as one.
-      {"key", WithDescription({{"type", {"string", "number", "boolean"}}},
-                              "A key's name. \\xNN is a byte.")},
-      {"value", WithDescription({{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
-                                "A type and a payload: uint32:7, string:\"text\", binary:00ff.")},
-      {"handle", Integer(0, std::numeric_limits<uint64_t>::max())}};
+  return {{"duration",
+           WithDescription(
+               DurationSchema(),
+               "A number with a unit (ns, us, ms, s, m, h or d), such as 1.5s or 1h30m; or 0.")},
+          // Allow numbers and booleans too, because YAML reads a key such as 12 or true as one.
+          {"key", WithDescription({{"type", {"string", "number", "boolean"}}},
+                                  "A key name. \\xNN stands for one byte.")},
+          {"value", WithDescription(
+                        {{"type", "string"}, {"pattern", "^(unset|[a-z0-9]+[:!])"}},
+                        "A type and a value, such as uint32:7, string:\"text\" or binary:00ff.")},
+          {"handle", Integer(0, std::numeric_limits<uint64_t>::max())}};
 }
 
 // What each form of sim/plan/yaml/plan_forms.h takes.
@@ -177,7 +178,7 @@ Json StepRules() {
 }
 
 Json StepSchema() {
-  Json properties = {{"op", WithDescription(EnumSchema(OpNames()), "What is done.")}};
+  Json properties = {{"op", WithDescription(EnumSchema(OpNames()), "The operation.")}};
   const auto add = [&properties](StepField field, const char* name, std::string_view help) {
     Json schema = SchemaOfField<Step>(field);
     if (field == StepField::kValueLen) schema = AnyOf({kNull, schema});
@@ -210,14 +211,18 @@ std::string AnchoredPattern(std::string_view text, std::string_view more = "") {
 
 Json FaultSchema() {
   Json properties = {
-      {"fault", WithDescription(EnumSchema(FaultNames()),
-                                "layer.operation.effect; docs/reference/faults.md has all.")},
-      {"nth",
+      {"fault",
        WithDescription(
-           kCount, "The occurrence at which the fault is injected, from 1; 0 means every one.")},
-      {"from",
-       WithDescription({{"type", "integer"}, {"minimum", 1}}, "This occurrence and all later.")},
-      {"one_in", WithDescription({{"type", "integer"}, {"minimum", 1}}, "Each with this chance.")},
+           EnumSchema(FaultNames()),
+           "The name of the fault, as layer.operation.effect; see docs/reference/faults.md.")},
+      {"nth", WithDescription(kCount,
+                              "The occurrence at which the fault is injected, counted from 1; 0 "
+                              "means every occurrence.")},
+      {"from", WithDescription({{"type", "integer"}, {"minimum", 1}},
+                               "Injects the fault at this occurrence and all later ones.")},
+      {"one_in",
+       WithDescription({{"type", "integer"}, {"minimum", 1}},
+                       "Injects the fault at each occurrence with a probability of 1 in N.")},
       {"optional", WithDescription({{"type", "boolean"}},
                                    "The run does not fail if the fault is never injected.")},
       {"process", WithDescription({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
@@ -296,7 +301,7 @@ Json SchemaOfSearch() {
   keys["search"] = {{"enum", {"sweep", "fuzz"}}};
   for (const char* const list : {"findings", "of_libraries"}) {
     keys[list]["items"]["properties"]["faults"]["description"] =
-        "In how many runs each came to it.";
+        "For each fault, the number of runs in which it caused this finding.";
   }
   return schema;
 }
@@ -304,52 +309,69 @@ Json SchemaOfSearch() {
 }  // namespace
 
 std::string PlanSchema() {
-  Json schema =
-      SchemaHeader("a plan", "What the client does, what others do meanwhile, and what fails.");
+  Json schema = SchemaHeader(
+      "a plan", "One run: the steps of the client, concurrent events, and the faults to inject.");
   const Json steps = ArrayOf(Ref("step"));
   schema.update(Object(
-      {{"cmapsim", WithDescription({{"const", 1}}, "The format of the text.")},
+      {{"cmapsim", WithDescription({{"const", 1}}, "The version of the plan format.")},
        {"seed",
-        WithDescription(Ref("handle"), "What the host's random numbers start from; 0 by default.")},
+        WithDescription(Ref("handle"), "The seed of the host's random numbers; 0 by default.")},
        {"transport",
         WithDescription({{"enum", {"shm", "socket"}}}, "libqb's transport; shm by default.")},
-       {"corosync",
-        WithDescription(ReleaseSchema(), "The version that the simulated service is like.")},
-       {"horizon", WithDescription(Ref("duration"), "When a run that only waits ends as a stall.")},
+       {"corosync", WithDescription(ReleaseSchema(), "The corosync version to simulate.")},
+       {"horizon",
+        WithDescription(Ref("duration"),
+                        "The virtual time after which a run that only waits ends as a stall.")},
        {"clock",
-        Object({{"reading", WithDescription(Ref("duration"),
-                                            "How far each reading of a clock moves virtual time.")},
-                {"jumps", WithDescription({{"type", "boolean"}},
-                                          "The clock of a real service jumps over long waits.")}},
-               {})},
-       {"watch_process", WithDescription({{"type", "boolean"}},
-                                         "The trace says what a library changes in its process.")},
-       {"generated", WithDescription({{"type", "boolean"}},
-                                     "A search made the plan, so programs write to an overlay.")},
+        Object(
+            {{"reading",
+              WithDescription(Ref("duration"),
+                              "How far virtual time advances each time that a clock is read.")},
+             {"jumps", WithDescription({{"type", "boolean"}},
+                                       "Whether the clock of a real service skips long waits.")}},
+            {})},
+       {"watch_process",
+        WithDescription(
+            {{"type", "boolean"}},
+            "Whether the trace records the changes that a library makes to its process.")},
+       {"generated",
+        WithDescription(
+            {{"type", "boolean"}},
+            "Marks a plan that a search generated; programs then write to an overlay.")},
        {"keys", WithDescription(InitialKeysSchema(), "The service's initial keys.")},
        {"added_keys", WithDescription(InitialKeysSchema(),
                                       "Initial keys in addition to those of a fresh corosync.")},
-       {"removed_keys", WithDescription(ArrayOf(InitialKeyNameSchema()),
-                                        "Initial keys of a fresh corosync that it lacks.")},
-       {"faults", WithDescription(ArrayOf(Ref("fault")), "What goes wrong, and when.")},
+       {"removed_keys",
+        WithDescription(ArrayOf(InitialKeyNameSchema()),
+                        "Keys to remove from the initial keys of a fresh corosync.")},
+       {"faults", WithDescription(ArrayOf(Ref("fault")), "The faults to inject.")},
        {"tasks", WithDescription(ArrayOf(Object({{"task", Integer(1, kMaxTask)}, {"steps", steps}},
                                                 {"task", "steps"})),
-                                 "Threads of the client; a step `start` starts one.")},
+                                 "Threads of the client; a `start` step starts one.")},
        {"schedule",
         WithDescription(
-            Object({{"one_in", WithDescription(kCount, "The chance of a switch at each call.")},
-                    {"at_copies", WithDescription({{"type", "boolean"}},
-                                                  "Tasks also take turns at a library's memcpy.")},
+            Object({{"one_in",
+                     WithDescription(
+                         kCount, "Switches threads at each call with a probability of 1 in N.")},
+                    {"at_copies",
+                     WithDescription(
+                         {{"type", "boolean"}},
+                         "Whether threads may also be switched when a library calls memcpy.")},
                     {"switches",
                      ArrayOf(Object({{"at", kCount}, {"task", Integer(0, kMaxTask)}}, {"task"}))}},
                    {}),
-            "Scheduling: when another task runs.")},
-       {"steps", WithDescription(steps, "What the client and others do, in order.")}},
+            "When to switch between the client's threads.")},
+       {"steps",
+        WithDescription(
+            steps, "The steps of the client, of other clients and of the service, in order.")}},
       {"cmapsim"}));
   schema["definitions"] = Definitions();
-  schema["definitions"]["reaction"] =
-      Object({{"nth", WithDescription(kCount, "Which call; 0 is every one.")}, {"steps", steps}},
-             {"steps"});
+  schema["definitions"]["reaction"] = Object(
+      {{"nth",
+        WithDescription(
+            kCount, "The callback invocation that runs these steps; 0 means every invocation.")},
+       {"steps", steps}},
+      {"steps"});
   schema["definitions"]["fault"] = FaultSchema();
   schema["definitions"]["step"] = StepSchema();
   return schema.dump(1) + "\n";
@@ -358,68 +380,78 @@ std::string PlanSchema() {
 std::string ExpectationsSchema() {
   const Json texts = AnyOf({kText, {{"type", "array"}, {"items", kText}, {"minItems", 1}}});
   const Json expectation = Object(
-      {{"clause", WithDescription(kText, "The id of a clause: cmapsim explain lists them.")},
+      {{"clause", WithDescription(kText, "The id of a clause; `cmapsim explain` lists them.")},
        {"situation",
         WithDescription(SituationSchema(), "The id of a situation; usual by default.")},
        {"calls",
         WithDescription(
-            texts, "The calls that fail: anywhere, or in a situation such as errno.in_request.")},
+            texts,
+            "The calls that fail, either anywhere or in a situation such as errno.in_request.")},
        {"errnos", WithDescription(texts, "The errnos of these calls; all by default.")},
        {"caller", WithDescription(Json{{"enum", {"libqb", "libcmap"}}},
                                   "With calls: the library that makes them; any by default.")},
        {"accept", WithDescription(texts, "The outcomes that are accepted.")},
        {"in",
         WithDescription(texts, "With calls: the functions in which the outcomes are accepted.")},
-       {"after",
-        WithDescription(texts,
-                        "With calls: one of these must have happened since the failed call: a "
-                        "function, or wrong result.")},
+       {"after", WithDescription(texts,
+                                 "With calls: one of these must have occurred since the failed "
+                                 "call. Each is a function name or `wrong result`.")},
        {"versions",
-        WithDescription({{"type", {"string", "number", "array"}}},
-                        "The versions known to show it: 3.1.7, or a range such as 3.0.0..3.1.10.")},
+        WithDescription(
+            {{"type", {"string", "number", "array"}}},
+            "The versions known to have the departure: 3.1.7, or a range such as 3.0.0..3.1.10.")},
        {"libqb", WithDescription({{"type", {"string", "number", "array"}}},
-                                 "Those of libqb, where the cause is there.")},
+                                 "The affected versions of libqb, if libqb causes the departure.")},
        {"mended",
-        WithDescription({{"type", {"string", "number"}}},
-                        "The first version that no longer shows it: 3.2.0, or libqb 2.1.0.")},
-       {"since", WithDescription(kText, "The first version of libqb that shows it: libqb 2.0.9.")},
-       {"of", WithDescription({{"enum", {"library", "service"}}}, "What causes it.")},
+        WithDescription(
+            {{"type", {"string", "number"}}},
+            "The first version in which the departure is fixed, such as 3.2.0 or libqb 2.1.0.")},
+       {"since",
+        WithDescription(kText,
+                        "The first version of libqb that has the departure, such as libqb 2.0.9.")},
+       {"of", WithDescription({{"enum", {"library", "service"}}},
+                              "The component that causes the departure.")},
        {"reason", kText},
-       {"effect", WithDescription(kText, "What a caller gets, for the lines below the table.")},
-       {"patch", WithDescription(kText, "The correction of tools/dev/corrections.")},
-       {"added", WithDescription({{"type", "integer"}}, "The revision that brought the entry.")},
-       {"evidence", WithDescription(kText, "The path of a plan that shows it.")},
+       {"effect",
+        WithDescription(kText, "The effect on a caller, which is printed below the result table.")},
+       {"patch",
+        WithDescription(kText, "The patch in tools/dev/corrections that fixes the departure.")},
+       {"added", WithDescription({{"type", "integer"}},
+                                 "The revision of the file in which the entry was added.")},
+       {"evidence", WithDescription(kText, "The path of a plan that reproduces the departure.")},
        {"shows", WithDescription(ArrayOf({{"enum", {"shm", "socket", "live shm", "live socket"}}}),
-                                 "Where the plan shows it.")}},
+                                 "The targets on which the plan reproduces the departure.")}},
       {"clause", "accept", "reason", "evidence"});
   Json schema =
       SchemaHeader("expectations", "Where a target departs from the manual pages, and why.");
-  schema.update(Object({{"target", kText},
-                        // Allow true and false too, because YAML 1.1 reads yes and no as booleans.
-                        {"compatible", {{"enum", {"yes", "no", true, false}}}},
-                        {"version", {{"type", {"string", "number"}}}},
-                        {"libqb", {{"type", {"string", "number"}}}},
-                        {"revision", WithDescription({{"type", "integer"}},
-                                                     "That of corosync's file, in a copy of it.")},
-                        {"lacks", WithDescription(AnyOf({kText, ArrayOf(kText)}),
-                                                  "The functions that the library does not have.")},
-                        {"expectations", ArrayOf(expectation)}},
-                       {"target"}));
+  schema.update(
+      Object({{"target", kText},
+              // Allow true and false too, because YAML 1.1 reads yes and no as booleans.
+              {"compatible", {{"enum", {"yes", "no", true, false}}}},
+              {"version", {{"type", {"string", "number"}}}},
+              {"libqb", {{"type", {"string", "number"}}}},
+              {"revision",
+               WithDescription(
+                   {{"type", "integer"}},
+                   "In a copy of corosync's expectations file, the revision that was copied.")},
+              {"lacks", WithDescription(AnyOf({kText, ArrayOf(kText)}),
+                                        "The functions that the library does not have.")},
+              {"expectations", ArrayOf(expectation)}},
+             {"target"}));
   return schema.dump(1) + "\n";
 }
 
 std::string ProgramsSchema() {
-  Json schema =
-      SchemaHeader("programs",
-                   "What `cmapsim sweep -- PROGRAM` and `cmapsim fuzz -- PROGRAM` write with "
-                   "--format=json. More keys may come.");
+  Json schema = SchemaHeader("programs",
+                             "The output of `cmapsim sweep -- PROGRAM` and `cmapsim fuzz -- "
+                             "PROGRAM` with --format=json. Later versions may add keys.");
   schema.update(ArrayOf(SchemaOfSearch()));
   return schema.dump(1) + "\n";
 }
 
 std::string ResultsSchema() {
-  Json schema =
-      SchemaHeader("results", "What `cmapsim check --format=json` writes. More keys may come.");
+  Json schema = SchemaHeader(
+      "results", "The output of `cmapsim check --format=json`. Later versions may add keys.");
   schema.update(ArrayOf(SchemaOfTarget()));
   return schema.dump(1) + "\n";
 }

@@ -83,11 +83,11 @@ class CoreWriter {
   CoreWriter& operator=(const CoreWriter&) = delete;
 
   ErrorOr<std::string> Write(int signal) {
-    if (memory_ < 0 || mappings_.empty()) return Error("Linux does not show the process's memory");
+    if (memory_ < 0 || mappings_.empty()) return Error("cannot read the memory of the process");
     segments_.push_back({{PT_NOTE, 0, 0, 0, 0, 0, 0, 4}, MakeAllNotes(signal)});
     for (const Mapping& mapping : mappings_) AddMapping(mapping);
     PatchPreloadPathInLinkMap();
-    if (segments_.size() >= PN_XNUM) return Error("the process has too many mappings");
+    if (segments_.size() >= PN_XNUM) return Error("the process has too many memory mappings");
     Elf64_Ehdr header = {
         .e_ident = {ELFMAG0, ELFMAG1, ELFMAG2, ELFMAG3, ELFCLASS64, ELFDATA2LSB, EV_CURRENT},
         .e_type = ET_CORE,

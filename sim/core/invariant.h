@@ -21,9 +21,10 @@ inline namespace core {
 [[noreturn, gnu::cold, gnu::noinline]] inline void FailInternally(const char* defect) {
   // The buffer is not allocated, because malloc may be that of the code under test.
   char message[256];
-  std::snprintf(message, sizeof message,
-                "internal error: %s; this is a defect of cmapsim: report it with this command line",
-                defect);
+  std::snprintf(
+      message, sizeof message,
+      "internal error: %s; please report this bug in cmapsim, and include the command line",
+      defect);
   if (g_on_internal_error != nullptr) g_on_internal_error(message);
   std::fprintf(stderr, "cmapsim: %s\n", message);
   _exit(2);

@@ -86,7 +86,7 @@ std::string PayloadProblem(ValueType type, std::string_view payload) {
   const auto expected = [&advice](std::string_view otherwise) {
     return "; expected " + (advice.empty() ? std::string(otherwise) : advice);
   };
-  if (payload.starts_with(' ')) return "has a blank after the colon" + expected("none");
+  if (payload.starts_with(' ')) return "has a space after the colon" + expected("no space");
   const size_t star = payload.rfind('*');
   const bool repeats = FixedValueSize(type) == 0 && star != payload.npos &&
                        ParseNumber<uint64_t>(payload.substr(star + 1));
@@ -97,32 +97,33 @@ std::string PayloadProblem(ValueType type, std::string_view payload) {
   switch (type) {
     case ValueType::kString:
       if (!payload.starts_with('"')) {
-        return "lacks straight double quotes around its text" + expected("string:\"text\"");
+        return "is not enclosed in straight double quotes" + expected("string:\"text\"");
       }
       if (payload.size() < 2 || !payload.ends_with('"')) {
-        return "does not end with a double quote; expected one, and single quotes around the whole "
-               "value if it has # or a comma: 'string:\"a, b\"'";
+        return "has no closing double quote; if the value contains # or a comma, enclose all of it "
+               "in single quotes: 'string:\"a, b\"'";
       }
-      return R"(has a double quote or a backslash in its text; expected \x22 or \x5c)";
+      return R"(contains a double quote or a backslash; write them as \x22 and \x5c)";
     case ValueType::kBinary:
-      return "is not hexadecimal" + expected("two digits a byte, such as binary:00ff, or binary!");
+      return "is not hexadecimal" +
+             expected("two digits per byte, such as binary:00ff, or binary! for an empty value");
     case ValueType::kFloat:
     case ValueType::kDouble:
-      return "is not the bits of a number" +
-             expected("them such as float:0x3f800000 or double:0x3ff0000000000000 for 1");
+      return "is not a hexadecimal bit pattern" +
+             expected("one such as float:0x3f800000 or double:0x3ff0000000000000 (both 1.0)");
     case ValueType::kUnset:
-      return "has a payload; expected unset alone";
+      return "has a value after the type; expected just unset";
     default:
-      return (advice.empty() ? "does not fit its type" : "is not a decimal number") +
-             expected("a whole number from " + RangeOf(type));
+      return (advice.empty() ? "is not valid for its type" : "is not a decimal number") +
+             expected("an integer from " + RangeOf(type));
   }
 }
 
 std::string CmapctlLineProblem(std::string_view line) {
   const auto pasted = ReadCmapctlLine(line);
   if (!pasted) return {};
-  return "a line of corosync-cmapctl; expected a list of keys, each as - {key: " + pasted->key +
-         ", value: " + pasted->value + "}";
+  return "this looks like corosync-cmapctl output; write each key as a list item: - {key: " +
+         pasted->key + ", value: " + pasted->value + "}";
 }
 
 // "totem {"
@@ -148,8 +149,8 @@ std::optional<TypingMistake> UnquotedValueMistake(std::string_view line) {
     const std::string advice =
         SuggestedText(*type, payload.substr(0, payload.find_first_of(",}#")));
     return TypingMistake{0, column,
-                         "a blank after the colon of a value; expected " +
-                             (advice.empty() ? "none, " + std::string(kValues) : advice)};
+                         "space after the colon in a value; expected " +
+                             (advice.empty() ? "a value " + std::string(kValues) : advice)};
   }
   const size_t end = payload.find('"', 1);
   if (!payload.starts_with('"') || end == payload.npos) return std::nullopt;
@@ -161,9 +162,8 @@ std::optional<TypingMistake> UnquotedValueMistake(std::string_view line) {
   const std::string advice = SuggestedText(*type, text);
   return TypingMistake{
       0, column,
-      "YAML ends this value within its text; expected single quotes around the whole "
-      "value" +
-          (advice.empty() ? "" : ", or " + advice)};
+      "this value contains YAML punctuation; enclose the whole value in single quotes" +
+          (advice.empty() ? "" : ", or write " + advice)};
 }
 
 std::optional<TypingMistake> TypingMistakeInLine(std::string_view line) {
@@ -173,21 +173,23 @@ std::optional<TypingMistake> TypingMistakeInLine(std::string_view line) {
   };
   if (BeginsSection(line)) {
     return at(begin,
-              "a section of corosync.conf; expected YAML, in a plan a list of keys, each as - "
-              "{key: totem.token, value: uint32:3000}");
+              "this looks like corosync.conf syntax, not YAML; in a plan, write each key as a list "
+              "item: - {key: totem.token, value: uint32:3000}");
   }
   if (std::string message = CmapctlLineProblem(line); !message.empty())
     return at(begin, std::move(message));
   if (const size_t tab = line.find('\t'); tab < begin) {
-    return at(tab, "a tab before the text; expected blanks, because YAML indents only by them");
+    return at(tab, "tab in the indentation; YAML must be indented with spaces");
   }
   if (line.starts_with("<<<<<<<") || line.starts_with("=======") || line.starts_with(">>>>>>>")) {
-    return at(0, "a mark of a conflict in a merge; expected one of its two sides");
+    return at(0, "merge conflict marker; resolve the conflict");
   }
   const size_t end = std::min(line.find_first_of("\"'#"), line.size());
   for (size_t i = 0; i < end; ++i) {
     const std::string_view name = HiddenCharacter(line.substr(i));
-    if (!name.empty()) return at(i, std::string(name) + "; expected a blank, or nothing");
+    if (!name.empty())
+      return at(i, std::string(name) +
+                       " is not allowed here; delete it, or replace it with an ordinary space");
   }
   return UnquotedValueMistake(line);
 }
@@ -223,11 +225,11 @@ std::string ValueProblem(std::string_view text) {
     return "has the unknown type " + Quoted(name) + "; expected one of " + JoinWords(names);
   }
   if (!type || separator == text.npos) {
-    return "is no type with a payload; expected both, " + std::string(kValues);
+    return "is not of the form TYPE:VALUE, " + std::string(kValues);
   }
   const std::string_view payload = text.substr(separator + 1);
   if (text.substr(separator).starts_with("!"))
-    return "is not hexadecimal; expected two digits a byte after !";
+    return "is not hexadecimal; expected two digits per byte after !";
   if (name == ValueTypeName(*type) && text[separator] == ':') return PayloadProblem(*type, payload);
   const std::string prefix = std::string(ValueTypeName(*type)) + ":";
   const std::string advice = SuggestedText(*type, payload);

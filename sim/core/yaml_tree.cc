@@ -47,13 +47,13 @@ void RefuseMisleadingScalar(const YAML::Mark& mark, bool plain, std::string_view
   if (!rest.empty()) {
     std::string byte;
     AppendEscaped(rest.substr(0, 1), byte);
-    throw Refusal{mark, "this text has the byte " + byte +
-                            ", which is not UTF-8; save the file as UTF-8, or write " + byte +
-                            " if the byte is meant"};
+    throw Refusal{mark, "this string contains the byte " + byte +
+                            ", which is not valid UTF-8; save the file as UTF-8, or write " + byte +
+                            " if the byte is intended"};
   }
   if (!plain) return;
   for (const std::string_view quote : {"\u201c", "\u201d", "\u201e", "\u2018", "\u2019"}) {
-    if (text.starts_with(quote)) throw Refusal{mark, "a curly quote; expected \" or '"};
+    if (text.starts_with(quote)) throw Refusal{mark, "curly quote; expected \" or '"};
   }
   // Refuse an invisible character (2 or 3 bytes) only at either end: inside it may be intended.
   for (const size_t at : {size_t{0}, text.size() - 2, text.size() - 3}) {
@@ -61,7 +61,7 @@ void RefuseMisleadingScalar(const YAML::Mark& mark, bool plain, std::string_view
     const std::string_view name = HiddenCharacter(text.substr(at));
     if (name.empty()) continue;
     throw Refusal{mark, std::string(name) + (at == 0 ? " before" : " after") +
-                            " this text; expected a blank, or nothing"};
+                            " this string; delete it, or replace it with an ordinary space"};
   }
 }
 
@@ -86,15 +86,17 @@ class TreeBuilder : public YAML::EventHandler {
   }
 
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t /*anchor*/) override {
-    throw Refusal{mark, "an alias; expected the text itself, or quotes if * begins a text"};
+    throw Refusal{mark,
+                  "YAML aliases are not supported; write out the value, or quote a string that "
+                  "starts with *"};
   }
 
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                 const std::string& value) override {
     if (HasHighByteEscape(source_, static_cast<size_t>(mark.pos))) {
       throw Refusal{mark,
-                    "an escape from \\x80 up in double quotes is a character of two bytes; "
-                    "write the byte in single quotes"};
+                    "in double quotes, an escape of \\x80 or above is a two-byte character; use "
+                    "single quotes to get one byte"};
     }
     RefuseMisleadingScalar(mark, tag == "?", value);
     YamlNode node = MakeNode(YamlNode::Kind::kScalar, mark, tag, anchor);
@@ -117,13 +119,14 @@ class TreeBuilder : public YAML::EventHandler {
  private:
   YamlNode MakeNode(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag,
                     YAML::anchor_t anchor) {
-    if (++node_count_ > kMaxNodes) throw Refusal{mark, "too many nodes; expected at most 4000000"};
+    if (++node_count_ > kMaxNodes)
+      throw Refusal{mark, "too many YAML nodes; expected at most 4000000"};
     if (anchor != YAML::NullAnchor) {
-      throw Refusal{mark, "an anchor; expected none, or quotes if & begins a text"};
+      throw Refusal{mark, "YAML anchors are not supported; quote a string that starts with &"};
     }
     // yaml-cpp reports the tag "?" for a node without a tag, and "!" if that node is quoted.
     if (!tag.empty() && tag != "?" && tag != "!") {
-      throw Refusal{mark, "a tag; expected none, or quotes if ! begins a text"};
+      throw Refusal{mark, "YAML tags are not supported; quote a string that starts with !"};
     }
     YamlNode node;
     node.kind = kind;
@@ -134,7 +137,7 @@ class TreeBuilder : public YAML::EventHandler {
 
   void Open(YamlNode node, const YAML::Mark& mark) {
     if (open_.size() == max_depth_) {
-      throw Refusal{mark, "lists and maps nest too deep; expected at most " +
+      throw Refusal{mark, "lists and maps are nested too deeply; expected at most " +
                               std::to_string(max_depth_) + " levels"};
     }
     open_.push_back(std::move(node));
@@ -168,7 +171,7 @@ void RefuseControlCharacters(std::string_view text) {
   for (const char c : text) {
     const auto byte = static_cast<uint8_t>(c);
     if ((byte < ' ' && c != '\t' && c != '\n' && c != '\r') || byte == 0x7f) {
-      throw Refusal{mark, "a control character; expected \\xNN in its place"};
+      throw Refusal{mark, "control character; write it as \\xNN"};
     }
     ++mark.column;
     if (c == '\n') {
@@ -184,7 +187,7 @@ YamlNode Read(const std::string& text, size_t max_depth) {
   YAML::Parser parser(stream);
   TreeBuilder builder(text, max_depth);
   if (!parser.HandleNextDocument(builder)) {
-    throw Refusal{{}, "nothing in it; expected fields, name: value"};
+    throw Refusal{{}, "the input is empty; expected fields of the form name: value"};
   }
   YamlNode root = builder.TakeRoot();
   // Allow a few empty documents, because a line "---" at the end of the file begins one.
@@ -196,7 +199,7 @@ YamlNode Read(const std::string& text, size_t max_depth) {
     YAML::Mark mark;
     mark.line = second.line - 1;
     mark.column = second.column - 1;
-    throw Refusal{mark, "a second YAML document; expected one in a file"};
+    throw Refusal{mark, "second YAML document; a file may contain only one"};
   }
   return root;
 }
@@ -204,30 +207,30 @@ YamlNode Read(const std::string& text, size_t max_depth) {
 // yaml-cpp's message in the words of those who write the file.
 std::string RewordParserError(const std::string& message) {
   constexpr std::string_view kIndented =
-      "this line does not fit those before it; expected fields of one map, and dashes of one list, "
-      "in one column";
+      "inconsistent indentation; the fields of a map, and the dashes of a list, must start in the "
+      "same column";
   static const std::pair<std::string_view, std::string_view> kWords[] = {
       {YAML::ErrorMsg::MAP_VALUE,
-       "a colon where no field can begin; expected one field a line, in the column of the others, "
-       "and quotes around a text with \": \""},
+       "unexpected colon; put each field on its own line, aligned with the others, and quote "
+       "strings that contain \": \""},
       {YAML::ErrorMsg::END_OF_MAP_FLOW,
-       "a { before this place is not closed; expected }, and commas between its fields"},
+       "a { before this place is not closed; add the missing } or a comma between fields"},
       {YAML::ErrorMsg::END_OF_SEQ_FLOW,
-       "a [ before this place is not closed; expected ], and commas between its items"},
+       "a [ before this place is not closed; add the missing ] or a comma between items"},
       {YAML::ErrorMsg::END_OF_MAP, kIndented},
       {YAML::ErrorMsg::END_OF_SEQ, kIndented},
-      {YAML::ErrorMsg::BLOCK_ENTRY, "a dash where no list can begin; expected it first in a line"},
-      {YAML::ErrorMsg::EOF_IN_SCALAR, "a quote is not closed"},
-      {YAML::ErrorMsg::UNKNOWN_ANCHOR, "a text begins with *; expected quotes around it"},
-      {YAML::ErrorMsg::ALIAS_NOT_FOUND, "a text begins with *; expected quotes around it"},
-      {YAML::ErrorMsg::CHAR_IN_BLOCK, "a text begins with > or |; expected quotes around it"},
+      {YAML::ErrorMsg::BLOCK_ENTRY, "unexpected dash; a list item must start on a new line"},
+      {YAML::ErrorMsg::EOF_IN_SCALAR, "missing closing quote"},
+      {YAML::ErrorMsg::UNKNOWN_ANCHOR, "a string that starts with * must be quoted"},
+      {YAML::ErrorMsg::ALIAS_NOT_FOUND, "a string that starts with * must be quoted"},
+      {YAML::ErrorMsg::CHAR_IN_BLOCK, "a string that starts with > or | must be quoted"},
       {YAML::ErrorMsg::UNKNOWN_TOKEN,
-       "no text can begin so; expected quotes around it, and no code fence of Markdown"}};
+       "unexpected character; quote the string, or remove any Markdown code fence"}};
   for (const auto& [theirs, ours] : kWords) {
     if (message == theirs) return std::string(ours);
   }
   const bool escape = message.starts_with(YAML::ErrorMsg::INVALID_ESCAPE);
-  return escape ? message + "; expected single quotes around a text with a backslash" : message;
+  return escape ? message + "; use single quotes for a string that contains a backslash" : message;
 }
 
 }  // namespace
@@ -235,7 +238,7 @@ std::string RewordParserError(const std::string& message) {
 tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_view file_name,
                                              size_t max_depth) {
   const auto decoded = DecodeText(text);
-  if (!decoded) return tl::unexpected(AtPlace(file_name, 1, 1, "the text " + decoded.error()));
+  if (!decoded) return tl::unexpected(AtPlace(file_name, 1, 1, "the input " + decoded.error()));
   try {
     return Read(*decoded, max_depth);
   } catch (const Refusal& refusal) {
@@ -244,7 +247,7 @@ tl::expected<YamlNode, std::string> ReadYaml(std::string_view text, std::string_
   } catch (const YAML::Exception& exception) {
     const YAML::Mark mark = exception.mark.is_null() ? YAML::Mark() : exception.mark;
     return tl::unexpected(AtCause(text, file_name, mark.line + 1, mark.column + 1,
-                                  "not YAML: " + RewordParserError(exception.msg)));
+                                  "invalid YAML: " + RewordParserError(exception.msg)));
   } catch (const std::exception& exception) {
     return tl::unexpected(
         AtPlace(file_name, 1, 1, std::string("cannot be read: ") + exception.what()));

@@ -3,7 +3,7 @@
 //   auto root = ReadYaml("seed: 7\n", "a.yaml", kMaxDepth);
 //   root->children[0].text == "seed"; root->children[1].line == 1
 //   ReadYaml("{", "a.yaml", kMaxDepth).error() ==
-//       "a.yaml:1:1: not YAML: a { before this place is not closed; ..."
+//       "a.yaml:1:1: invalid YAML: a { before this place is not closed; ..."
 //
 // The text is one document of maps, lists and scalars, in an encoding that DecodeText reads.
 // Anchors, aliases and tags are refused: plans do not need them, and a short text with aliases can

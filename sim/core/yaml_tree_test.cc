@@ -22,8 +22,8 @@ TEST(YamlTree, DistinguishesNullFromTheWordNull) {
 
 TEST(YamlTree, SyntaxErrorsAreOneLineWithTheirPlace) {
   EXPECT_EQ(ErrorOf("{"),
-            "a.yaml:1:1: not YAML: a { before this place is not closed; expected }, and commas "
-            "between its fields");
+            "a.yaml:1:1: invalid YAML: a { before this place is not closed; add the missing } or a "
+            "comma between fields");
   EXPECT_EQ(ErrorOf("a: b\n c: d\n").substr(0, 12), "a.yaml:2:3: ");
   EXPECT_EQ(ErrorOf("a: \"b").find('\n'), std::string::npos);
 }
@@ -31,32 +31,32 @@ TEST(YamlTree, SyntaxErrorsAreOneLineWithTheirPlace) {
 TEST(YamlTree, LimitsTheDepthOfNesting) {
   EXPECT_EQ(ErrorOf("[[[[1]]]]"), "no error");
   EXPECT_EQ(ErrorOf("[[[[[1]]]]]"),
-            "a.yaml:1:5: lists and maps nest too deep; expected at most 4 levels");
+            "a.yaml:1:5: lists and maps are nested too deeply; expected at most 4 levels");
   EXPECT_NE(ErrorOf(std::string(100'000, '[')), "no error");
   EXPECT_NE(ErrorOf(std::string(100'000, '{')), "no error");
 }
 
 TEST(YamlTree, RefusesAnchorsAliasesAndTags) {
   EXPECT_EQ(ErrorOf("[&a 1, *a]"),
-            "a.yaml:1:2: an anchor; expected none, or quotes if & begins a text");
+            "a.yaml:1:2: YAML anchors are not supported; quote a string that starts with &");
   EXPECT_NE(ErrorOf("[*a]"), "no error");
   EXPECT_EQ(ErrorOf("!!binary aaaa"),
-            "a.yaml:1:1: a tag; expected none, or quotes if ! begins a text");
+            "a.yaml:1:1: YAML tags are not supported; quote a string that starts with !");
 }
 
 TEST(YamlTree, RequiresExactlyOneDocument) {
-  EXPECT_EQ(ErrorOf(""), "a.yaml:1:1: nothing in it; expected fields, name: value");
-  EXPECT_EQ(ErrorOf("# nothing\n"), "a.yaml:1:1: nothing in it; expected fields, name: value");
+  EXPECT_EQ(ErrorOf(""), "a.yaml:1:1: the input is empty; expected fields of the form name: value");
+  EXPECT_EQ(ErrorOf("# nothing\n"),
+            "a.yaml:1:1: the input is empty; expected fields of the form name: value");
   EXPECT_EQ(ErrorOf("a: 1\n---\na: 2\n"),
-            "a.yaml:3:1: a second YAML document; expected one in a file");
+            "a.yaml:3:1: second YAML document; a file may contain only one");
   EXPECT_EQ(ErrorOf("--- \na: 1\n"), "no error");
 }
 
 // yaml-cpp 0.7 reads \x04 as the end of the text. Without this check, the rest would be lost
 // without an error.
 TEST(YamlTree, RefusesControlCharacters) {
-  EXPECT_EQ(ErrorOf("a: 1\nb: \x04 2\n"),
-            "a.yaml:2:4: a control character; expected \\xNN in its place");
+  EXPECT_EQ(ErrorOf("a: 1\nb: \x04 2\n"), "a.yaml:2:4: control character; write it as \\xNN");
   EXPECT_NE(ErrorOf(std::string_view("a: \0", 4)), "no error");
   EXPECT_EQ(ErrorOf("a:\t1\r\nb: 2\r\n"), "no error");
 }
@@ -64,12 +64,12 @@ TEST(YamlTree, RefusesControlCharacters) {
 TEST(YamlTree, ReadsOtherEncodingsOrNamesThem) {
   EXPECT_EQ(ReadYaml(std::string_view("\xff\xfex\0", 4), "a.yaml")->text, "x");
   EXPECT_EQ(ReadYaml("\xef\xbb\xbfx", "a.yaml")->text, "x");
-  EXPECT_TRUE(ErrorOf("\xff\xfex").starts_with("a.yaml:1:1: the text is UTF-16"));
-  EXPECT_TRUE(ErrorOf("a: K\xf6ln").starts_with("a.yaml:1:4: this text has the byte \\xf6"));
+  EXPECT_TRUE(ErrorOf("\xff\xfex").starts_with("a.yaml:1:1: the input is UTF-16"));
+  EXPECT_TRUE(ErrorOf("a: K\xf6ln").starts_with("a.yaml:1:4: this string contains the byte \\xf6"));
 }
 
 TEST(YamlTree, NamesTheCodeFenceOfMarkdown) {
-  EXPECT_TRUE(ErrorOf("```yaml\na: 1\n```\n").ends_with("no code fence of Markdown"));
+  EXPECT_TRUE(ErrorOf("```yaml\na: 1\n```\n").ends_with("Markdown code fence"));
 }
 
 TEST(YamlTree, RefusesAnEscapeThatWouldBeTwoBytes) {

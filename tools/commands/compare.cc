@@ -54,9 +54,9 @@ ErrorOr<Files> FilesOfNewSearch(const Files& files) {
         is_like_first(file) && (taken.insert(shard->shard.index).second || has_other);
     if (is_old || file == files[0]) continue;
     if (!later.empty() && shard == nullptr) {
-      return Error(file->path + ": is a third result, since " + later[0]->path +
+      return Error(file->path + ": too many results: " + later[0]->path +
                    " is not a shard of the same search as " + files[0]->path +
-                   "; expected two, each in one file or as shards");
+                   "; pass exactly two searches, each as one file or as a set of shards");
     }
     later.push_back(file);
   }
@@ -90,7 +90,7 @@ ErrorOr<std::array<Side, 2>> SplitIntoOldAndNew(const Side& files) {
     }
   }
   if (sides[1].empty() && sides[0].size() == files.size())
-    return Error("all files are shards of one search; expected a second search");
+    return Error("all files are shards of one search; pass the results of a second search too");
   return sides;
 }
 
@@ -153,17 +153,19 @@ ErrorOr<int> Run(const std::vector<std::string>& paths, const std::string& findi
 Command AddCompare(CommandLine& line, const std::string& findings_directory) {
   auto paths = std::make_shared<std::vector<std::string>>();
   CommandLine& compare =
-      line.AddSubcommand("compare", "Report what changed between the results of two searches");
+      line.AddSubcommand("compare", "Compare two result files and report what changed");
   compare
       .AddOption("results", takes::kResults, *paths,
-                 "OLD.json and NEW.json; in place of either, the files of its shards")
+                 "OLD.json and NEW.json; for a sharded search, the files of all its shards")
       .Required();
   compare.SetFooter(
-      "Each search writes its results with --json=PATH. The first file is of the old one.\n"
-      "The exit status is 1 if something is newly failing, and 2 if the files cannot be compared "
-      "or\n"
-      "a search is too incomplete to tell.\n"
-      "Example:\n"
+      "Write the result files with the --json option of check, sweep, fuzz or cluster.\n"
+      "Pass the old results first.\n\n"
+      "Exit status:\n"
+      "  0  there is no new failure\n"
+      "  1  there is a new failure\n"
+      "  2  the files cannot be compared, or a search is too incomplete to decide\n\n"
+      "Examples:\n"
       "  cmapsim compare release.json build.json");
   return {&compare,
           [paths, findings_directory] { return StatusOrFail(Run(*paths, findings_directory)); }};

@@ -74,7 +74,7 @@ std::string ExplainFault(std::string_view name) {
   const Fault example = ExampleFault(name);
   if (row.kind == FaultKind::kHostErrno && name == FaultName(example)) {
     text += "\nerrnos in its manual page: " + ErrnoNames(DocumentedErrnos(example.call)) +
-            "\nothers that libqb or corosync translates: " +
+            "\nother errnos that libqb or corosync translates: " +
             ErrnoNames(RobustnessErrnos(example.call)) + "\n";
   }
   text += "\nin a plan:\n  faults:\n    - ";
@@ -104,8 +104,8 @@ std::string ListProgramFindings(const std::string& word, const Glob& glob) {
 }
 
 std::string ExplainRemedy(const RemedyRow& remedy) {
-  return std::string(remedy.id) + ", for a cluster's configuration\n  " + std::string(remedy.help) +
-         "\n";
+  return std::string(remedy.id) + ", a remedy for a cluster configuration\n  " +
+         std::string(remedy.help) + "\n";
 }
 
 std::string ListRemedies(const std::string& word, const Glob& glob) {
@@ -126,7 +126,7 @@ std::string ListClusterClauses(const std::string& word) {
   if (clauses.empty()) clauses = ClausesMatching(word + ".*");
   std::string text;
   for (const ClusterClause& clause : clauses) {
-    text += std::string(clause.id) + ", of clusters\n  " + std::string(clause.promise) + "\n";
+    text += std::string(clause.id) + ", a cluster clause\n  " + std::string(clause.promise) + "\n";
     if (clauses.size() > 1) continue;
     text += clause.when == JudgedWhen::kAtEnd
                 ? "  It is judged at the end, when the cluster has had time to recover.\n"
@@ -142,7 +142,8 @@ std::string ListClusterClauses(const std::string& word) {
     for (const RemedyRow& remedy : RemedyRows()) {
       if (NamesClause(remedy.clauses, clause.id)) text += "\n" + ExplainRemedy(remedy);
     }
-    text += "\nto count only its findings:\n  cmapsim cluster --clause=" + std::string(clause.id) +
+    text += "\nto report only findings of this clause:\n  cmapsim cluster --clause=" +
+            std::string(clause.id) +
             " PLAN\nto accept them, in a plan:\n  allow: " + std::string(clause.id) + "\n";
   }
   return WrapLines(text, kWidth);
@@ -152,8 +153,8 @@ std::string ListSteps(const Glob& glob) {
   std::string text;
   for (const StepRow& row : StepRows()) {
     if (!glob.Matches(row.name())) continue;
-    text += std::string(row.name()) + ", a step of a cluster's plan\n  " + FormatUsage(row) +
-            "\n  " + std::string(row.help) + "\n";
+    text += std::string(row.name()) + ", a step in a cluster plan\n  " + FormatUsage(row) + "\n  " +
+            std::string(row.help) + "\n";
   }
   return WrapLines(text, 80);
 }
@@ -187,7 +188,7 @@ std::string DescribeUnknownWord(const std::string& word) {
     if (id.find(word) != std::string_view::npos) within += "\n  " + std::string(id);
   }
   return message + (within.empty() ? "; `cmapsim explain '*'` lists all of them"
-                                   : "; these have it in their names:" + within);
+                                   : "; these names contain it:" + within);
 }
 
 constexpr std::string_view kAllSituations = "situations";
@@ -227,15 +228,16 @@ int Run(const std::string& word) {
 
 Command AddExplain(CommandLine& line) {
   auto word = std::make_shared<std::string>();
-  CommandLine& explain = line.AddSubcommand("explain", "Explain a clause, a situation or a fault");
+  CommandLine& explain =
+      line.AddSubcommand("explain", "Describe a clause, situation, fault or finding");
   explain
       .AddOption(
           "clause-situation-or-fault", "CLAUSE|SITUATION|FAULT", *word,
-          "Id of a clause or a situation, or name of a property, a fault, a finding, a remedy or a "
-          "cluster's "
-          "step; a glob of ids, or the name of a page, lists clauses; \"situations\" lists those")
+          "Name of a clause, situation, fault, finding, property, remedy or cluster step; a glob "
+          "or the name of a manual page lists all matches, and \"situations\" lists all situations")
       .Required();
   explain.SetFooter(
+      "The exit status is 2 if the name is unknown.\n\n"
       "Examples:\n"
       "  cmapsim explain cmap_dispatch.one\n"
       "  cmapsim explain cmap_set\n"

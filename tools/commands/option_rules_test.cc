@@ -206,7 +206,7 @@ TEST_F(OptionRulesTest, ADefaultBreaksNoRule) {
 TEST_F(OptionRulesTest, TwoNamesOfAnOptionMustAgree) {
   EXPECT_EQ(ParsedUse({"sweep", "--findings=a", "--output=a"}).refusal, "");
   EXPECT_EQ(ParsedUse({"sweep", "--findings=a", "--output=b"}).refusal,
-            "--output is another name of --findings; expected one of them");
+            "--output is an alias for --findings; use only one of them");
 }
 
 TEST_F(OptionRulesTest, TheTypedOptionsAreKnownAfterASyntaxError) {
@@ -223,8 +223,8 @@ TEST_F(OptionRulesTest, AMissingPathIsRefusedWithTheNearestOne) {
   EXPECT_EQ(ParsedUse({"replay", "plan/whol.yaml"}).refusal,
             "plan plan/whol.yaml: No such file or directory; did you mean \"plans/whole.yaml\"?");
   EXPECT_EQ(ParsedUse({"check", "--corosync-library-dir=plans:3/other/lib"}).refusal,
-            "--corosync-library-dir=3/other/lib: No such file or directory; the nearest path that "
-            "exists is 3");
+            "--corosync-library-dir=3/other/lib: No such file or directory; the path exists only "
+            "up to 3");
   EXPECT_EQ(ParsedUse({"check", "--corosync-library-dir=plans/whole.yaml"}).refusal,
             "--corosync-library-dir=plans/whole.yaml: Not a directory");
   for (const char* const plan : {"-", "plans/whole.yaml", "fixtures/plans/scenarios/whole.yaml"})

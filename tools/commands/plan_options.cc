@@ -19,20 +19,20 @@ inline namespace tools {
 namespace {
 
 constexpr std::string_view kOnlySimulated =
-    " has steps or initial keys that only the simulated service can carry out, such as `by: "
-    "service`; expected --service=sim";
+    " has steps or initial keys that only the simulated service supports, such as `by: service`; "
+    "use --service=sim";
 
 // The program is the client, so the plan may only have steps of others.
 ErrorOr<void> CheckPlanSuitsProgram(const Plan& plan, const std::string& file) {
   for (const Step& step : plan.steps) {
     if (IsOtherStep(step)) continue;
     return Error(file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) +
-                 ") is a step of the client, but the client is the program; expected only steps of "
-                 "others: `by: peer`, service, signal and input, with `after`");
+                 ") is a client step, but here the program is the client; use only `by: peer`, "
+                 "service, signal and input steps, scheduled with `after`");
   }
   if (!plan.tasks.empty()) {
     return Error(file +
-                 ": tasks belong to the client, but the client is the program; remove `tasks`");
+                 ": tasks are client threads, but here the program is the client; remove `tasks`");
   }
   return {};
 }
@@ -44,27 +44,28 @@ ErrorOr<void> CheckLibcmapFaults(const Plan& plan, const std::string& file) {
   for (const Fault& fault : plan.faults) {
     if (!RowOf(fault.kind).OfLibcmap()) continue;
     return Error(file + ": " + FaultName(fault) +
-                 " is for programs and unit tests, but this plan has steps of the client; expected "
-                 "faults of the host or the service");
+                 " is only for programs and unit tests, but this plan has client steps; use host "
+                 "or service faults");
   }
   return {};
 }
 
 ErrorOr<std::string> InstalledCorosyncVersion() {
   const auto daemon = FindCorosync();
-  if (!daemon) return Error("no corosync is installed");
+  if (!daemon) return Error("corosync is not installed");
   return CorosyncVersion(*daemon);
 }
 
 }  // namespace
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options) {
-  command.AddOption("plan", takes::kPlan, options.plan, "File of the plan; - reads standard input")
+  command.AddOption("plan", takes::kPlan, options.plan, "Plan file, or - for standard input")
       .Required();
   AddTargetOptions(command, options.target);
   command.AllowAlone("--corosync", kMachinesCorosync);
   command.AddChoice("--service", {"sim", "corosync", "served"}, options.service,
-                    "Service to run against (default: sim; with --corosync[=BUILD] corosync)");
+                    "CMAP service to use: simulated, real corosync, or the service of `cmapsim "
+                    "serve` (default: sim, or corosync if --corosync is given)");
 }
 
 ErrorOr<Plan> ReadPlan(const std::string& path, std::vector<std::string>* notes) {
@@ -75,7 +76,7 @@ ErrorOr<Plan> ReadPlan(const std::string& path, std::vector<std::string>* notes)
     notes != nullptr ? notes->push_back(note) : Inform("cmapsim: note: " + note);
   if (plan) return CheckLibcmapFaults(*plan, path).map([&] { return std::move(*plan); });
   if (!IsClusterPlan(*text)) return plan;
-  return Error(path + ": is a cluster's plan; expected `cmapsim cluster`, or --cluster");
+  return Error(path + ": is a cluster plan; use `cmapsim cluster` or --cluster");
 }
 
 ErrorOr<Plan> ReadProgramPlan(const std::string& path, std::vector<std::string>* notes) {
@@ -99,7 +100,7 @@ ErrorOr<TestSetup> PrepareTestSetup(const PlanOptions& options) {
       DirectoryWith(kLibqbFile, target.corosync_library_dir).empty()) {
     return Error(
         "--corosync-library-dir=" + target.corosync_library_dir +
-        " has no libqb, and the simulated service loads no libraries; expected --corosync too");
+        " contains no libqb, and the simulated service loads no libraries; add --corosync");
   }
   return PrepareTestSetup(target);
 }
@@ -109,7 +110,7 @@ OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options, co
     if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
     if (!setup.SupportsTransport(plan.transport)) {
       Inform(fmt::format(
-          "cmapsim: note: {}: `transport: {}` has no effect: the service speaks only {}",
+          "cmapsim: note: {}: `transport: {}` has no effect: the service supports only {}",
           options.plan, TransportName(plan.transport),
           TransportName(setup.service.transports.front())));
     }
@@ -124,9 +125,10 @@ OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options, co
     return Error(option + options.plan + std::string(kOnlySimulated));
   }
   if (options.service == "served" && plan.corosync != kUsualRelease) {
-    return Error(option + options.plan + " names corosync " +
-                 std::string(RowOf(plan.corosync).version) + ", and this service is always " +
-                 std::string(RowOf(kUsualRelease).version) + "; expected --service=sim");
+    return Error(option + options.plan + " specifies corosync " +
+                 std::string(RowOf(plan.corosync).version) +
+                 ", but this service always simulates " +
+                 std::string(RowOf(kUsualRelease).version) + "; use --service=sim");
   }
   if (!setup.no_live.empty()) return Error(option + setup.no_live);
   return setup.OpenLive(plan.transport);

@@ -90,10 +90,11 @@ bool IsAbnormalEnding(const TraceEnding& ending, bool of_program) {
 }
 
 std::string_view ExplainReachedLimit(std::string_view limit) {
-  if (limit == "trace") return "the trace is full at 64 MiB; try --level=api, or a shorter plan";
-  if (limit == "calls") return "it makes more than 100,000,000 calls; try a shorter plan";
-  return "the virtual host got no more memory; raise ulimit -v, or let the plan hold fewer "
-         "connections and events";
+  if (limit == "trace")
+    return "the trace reached its limit of 64 MiB; try --level=api, or a shorter plan";
+  if (limit == "calls") return "the run made more than 100,000,000 calls; try a shorter plan";
+  return "the virtual host ran out of memory; raise ulimit -v, or use fewer connections and "
+         "pending events in the plan";
 }
 
 // What the program prints goes to standard error.
@@ -186,7 +187,8 @@ ErrorOr<std::string> Replay(const ReplayOptions& options, std::string& after_tra
   const auto target = OpenTargetOf(*setup, options.run, *plan);
   if (!target) return Error(target.error());
   if (plan->generated && (*target)->info().real_time)
-    Inform("cmapsim: note: there is no overlay in real time, so this run can change real files");
+    Inform(
+        "cmapsim: note: runs in real time have no file overlay, so this run can change real files");
   const TraceLevel level = options.level == "api" ? TraceLevel::kApi : TraceLevel::kHost;
   const auto trace = options.debug.any() ? RunPlanInGdb(**target, *plan, level, options.debug.place)
                                          : ErrorOr<std::string>((*target)->Run(*plan, level));
@@ -212,12 +214,13 @@ int Run(const ReplayOptions& options) {
   if (!failure.empty()) Inform(failure);
   const auto ending = EndingOf(*trace);
   if (options.expect.empty() && ending && ending->kind == EndingKind::kLimit) {
-    return FailWith(options.run.plan + ": the run is not complete: it ended as " +
+    return FailWith(options.run.plan + ": the run is not complete: it ended with " +
                     std::string(ending->words));
   }
   if (options.expect.empty() && ending && IsAbnormalEnding(*ending, !options.program.empty())) {
-    Inform("cmapsim: note: " + options.run.plan + ": the run ended as " +
-           std::string(ending->words) + "; replay judges the ending only with --expect");
+    Inform("cmapsim: note: " + options.run.plan + ": the run ended with " +
+           std::string(ending->words) +
+           "; this does not affect the exit status unless you use --expect");
   }
   const std::string unexpected = DescribeUnexpectedResult(options, *trace, digest);
   if (unexpected.empty()) return kConforms;
@@ -233,19 +236,22 @@ Command AddReplay(CommandLine& line) {
   CommandLine& replay = line.AddSubcommand("replay", "Run a plan and print its trace and digest");
   AddPlanOptions(replay, options->run);
   replay.AddChoice("--level", {"host", "api"}, options->level,
-                   "Level of the trace: api, or host, which adds interposed calls and the schedule "
-                   "(default: host)");
-  replay.AddOption(
-      "--expect", "ENDING|DIGEST", options->expect,
-      "Ending, such as finished or \"crash SIGSEGV\", or digest of the trace; the exit "
-      "status is 1 for any other");
+                   "Detail of the trace: api shows libcmap calls, and host adds interposed C "
+                   "library calls and thread switches (default: host)");
+  replay.AddOption("--expect", "ENDING|DIGEST", options->expect,
+                   "Exit with 1 unless the run has this ending, such as finished or \"crash "
+                   "SIGSEGV\", or its trace has this digest");
   replay.AddOption("--config", takes::kInputFile, options->configuration,
-                   "For programs: the configuration of --corosync");
+                   "Configuration file for --corosync; only with a program");
   AddDebugOptions(replay, options->debug);
   replay.TakeProgram(options->program);
   DeclareReplayRules(replay);
   replay.SetFooter(
-      "A program with its arguments may follow --; it is then the plan's client.\n\n"
+      "To use a program as the client instead of the plan's steps, append -- PROGRAM ARG...\n\n"
+      "Exit status:\n"
+      "  0  the run matches --expect; without --expect, the plan was run, even if it crashed\n"
+      "  1  the run does not match --expect\n"
+      "  2  a usage error or a bad plan; without --expect, also a run that reached a limit\n\n"
       "Examples:\n"
       "  cmapsim replay fixtures/plans/scenarios/event-after-a-day.yaml\n"
       "  cmapsim replay --library=BUILD/lib/libcmap.so.4 cmapsim-findings/FINDING.yaml\n"

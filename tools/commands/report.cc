@@ -39,8 +39,8 @@ ErrorOr<std::string> FormatResultsAs(const std::vector<ResultFile>& files, const
       all.searches.empty() && std::ranges::all_of(all.targets, IsClusterRecord);
   if (!traces.empty() && (!has_cluster_results || format != "html")) {
     return Error(traces.front().title +
-                 ": the trace of a cluster has only a page of its own; expected --format=html, and "
-                 "only results of clusters beside it");
+                 ": a cluster trace can only be shown with --format=html, and can only be combined "
+                 "with cluster results");
   }
   if (format == "html" && has_cluster_results && !(all.targets.empty() && traces.empty()))
     return PageOfClusters(files, traces);
@@ -48,13 +48,13 @@ ErrorOr<std::string> FormatResultsAs(const std::vector<ResultFile>& files, const
   if (format == "json") return FormatJson(all.targets, all.searches);
   if (format == "junit") return FormatJunit(all);
   if (has_cluster_results)
-    return Error("clusters have only a page, JSON and JUnit XML; expected --format=html");
+    return Error("cluster results do not support this format; use --format=html, json or junit");
   if (format == "markdown") return FormatChecklist(files);
   if (format == "html") return PageOfFiles(files);
   if (std::string text = FormatChromeTrace(files); !text.empty()) return text;
   return Error(
-      "the results have no trace of what fails or departs; `cmapsim check --service=sim` records "
-      "them");
+      "the results contain no trace of a failure or known departure; `cmapsim check --service=sim` "
+      "records such traces");
 }
 
 // The exit status of all searches together, but 2 if one of them is not complete.
@@ -81,7 +81,7 @@ ErrorOr<int> Run(const CommandLine& line, const ReportOptions& options) {
     return Error(ready.error());
   }
   if (options.format == "html" && options.output.empty() && OutputWidth() > 0) {
-    return Error("the page is for a browser: write it to a file, with --output=report.html");
+    return Error("refusing to write HTML to a terminal; use --output=report.html");
   }
   std::vector<ResultFile> given;
   std::vector<RunOnPage> traces;
@@ -94,7 +94,7 @@ ErrorOr<int> Run(const CommandLine& line, const ReportOptions& options) {
     }
     if (path.ends_with(".trace")) {
       return Error(
-          path + ": is not about clusters, or is damaged; expected what `cluster --trace` writes");
+          path + ": not a cluster trace, or damaged; expected a file written by `cluster --trace`");
     }
     auto file = ReadResults(*text, path);
     if (!file) return Error(file.error());
@@ -125,25 +125,31 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
   auto options = std::make_shared<ReportOptions>();
   options->findings = findings_directory;
   CommandLine& report =
-      line.AddSubcommand("report", "Show results of checks, sweeps and fuzzing as one page");
-  report.AddOption("results", takes::kResults, options->results, "Files of results").Required();
+      line.AddSubcommand("report", "Convert result files to an HTML report or another format");
+  report
+      .AddOption("results", takes::kResults, options->results, "Result files, written with --json")
+      .Required();
   report.SetFailure(FailWith);  // a missing file is not a usage error
   report.AddChoice("--format", {"html", "markdown", "perfetto", "json", "junit"}, options->format,
                    "Format of the report (default: html)");
   report.AddOption("--output", takes::kPath, options->output,
                    "Write the report to PATH (default: standard output)");
-  report.AddOption("--findings", takes::kDirectory, options->findings,
-                   "Directory for the plans of merged shards (default: cmapsim-findings)");
+  report.AddOption(
+      "--findings", takes::kDirectory, options->findings,
+      "Directory into which the plans of merged shards are extracted (default: cmapsim-findings)");
   report.AddFlag("--strict", options->strict,
-                 "Exit with the status of the whole search, and with 2 if it is not complete");
+                 "Exit with the status of the merged search, or with 2 if it is not complete");
   DeclareReportRules(report);
   report.SetFooter(
-      "Each search writes its results with --json=PATH. The shards of a search are\n"
-      "merged, in any order; json is the merged result.\n"
-      "The page is one file that needs no network. markdown is a checklist. perfetto\n"
-      "has the traces of what fails or departs, for ui.perfetto.dev.\n"
-      "Without --strict the exit status is 0 whatever the results say.\n"
-      "Example:\n"
+      "Shards of the same search are merged, and may be given in any order.\n"
+      "The HTML report is a single self-contained file. The markdown format is a checklist, and\n"
+      "json is the merged result. The perfetto format contains the traces of failures and known\n"
+      "departures, for ui.perfetto.dev.\n\n"
+      "Exit status:\n"
+      "  0  the report was written; with --strict, there is also no finding\n"
+      "  1  with --strict: the results contain a finding\n"
+      "  2  the report could not be written; with --strict, also an incomplete search\n\n"
+      "Examples:\n"
       "  cmapsim report release.json build.json --output=report.html");
   return {&report, [&report, options] { return StatusOrFail(Run(report, *options)); }};
 }

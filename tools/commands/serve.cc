@@ -57,21 +57,20 @@ void PrintServiceMessage(const std::string& line) { Inform("cmapsim: " + line); 
 ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {
   for (const Step& step : plan.steps) {
     if (IsOtherStep(step) && step.op != Op::kSignal && step.op != Op::kInput) continue;
-    return Error(
-        file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) +
-        ") is a client's, but the clients are the programs that connect; expected only steps of "
-        "others: `by: peer`, and service");
+    return Error(file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) +
+                 ") is a client step, but here the clients are real programs; use only `by: peer` "
+                 "and service steps");
   }
   if (!plan.tasks.empty()) {
-    return Error(file +
-                 ": tasks belong to a client, but the clients are the programs that connect; "
-                 "remove `tasks`");
+    return Error(
+        file +
+        ": tasks are client threads, but here the clients are real programs; remove `tasks`");
   }
   for (const Fault& fault : plan.faults) {
     if (!RowOf(fault.kind).OfHost()) continue;
     return Error(file + ": " + FaultName(fault) +
-                 " is a fault of a client's host, which is real here; expected only faults of the "
-                 "service, or use cmapsim run");
+                 " is a host fault, which cannot be injected into real clients; use only service "
+                 "faults, or use `cmapsim run`");
   }
   return {};
 }
@@ -101,20 +100,20 @@ int ServeInThisProcess(const server::PlannedServiceOptions& options) {
   if (auto begun = service.Start(); !begun) return FailWith(begun.error());
   PrintServiceMessage("serving " + options.name + " over " +
                       std::string(TransportName(options.plan.transport)) +
-                      " until this process is ended");
+                      " until this process is terminated");
   return service.Run() ? kConforms : kProblem;
 }
 
 int StatusOf(const std::string& program, const IsolatedEnd& end) {
   if (end.lost)
-    return FailWith("the keeper of the sandbox was killed, and " + program + " with it");
+    return FailWith("the sandbox's supervisor process was killed, which also killed " + program);
   if (end.execution_error != 0) {
     return FailWith("cannot start " + program + ": " + std::strerror(end.execution_error));
   }
   if (!WIFSIGNALED(end.status)) return WEXITSTATUS(end.status);
   const int signal = WTERMSIG(end.status);
   const char* name = sigabbrev_np(signal);
-  PrintServiceMessage(program + " was ended by SIG" +
+  PrintServiceMessage(program + " was killed by SIG" +
                       (name != nullptr ? name : std::to_string(signal)));
   return ShellStatus(end.status);
 }
@@ -129,9 +128,9 @@ int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::s
   const auto isolation =
       Isolation::Enter({.companion = std::cref(service), .companion_first = true});
   if (!isolation) {
-    return FailWith("no namespaces of its own for " + command.front() + ": " + isolation.error() +
-                    "; in a container allow them, as with docker run --security-opt "
-                    "seccomp=unconfined --cap-add SYS_ADMIN, or serve without a command");
+    return FailWith("cannot create namespaces for " + command.front() + ": " + isolation.error() +
+                    "; allow namespaces in the container (docker run --security-opt "
+                    "seccomp=unconfined --cap-add SYS_ADMIN), or run serve without a command");
   }
   const IsolatedStart start = {
       .program = *program,
@@ -166,22 +165,22 @@ int SendControlLines(const ServeOptions& options) {
       options.control.empty() && variable != nullptr ? variable : options.control;
   if (path.empty()) {
     return FailWith(
-        std::string("--tell needs a control socket: give --control=PATH, or run it under "
-                    "cmapsim serve -- COMMAND"));
+        std::string("--tell needs a control socket: pass --control=PATH, or run it under cmapsim "
+                    "serve -- COMMAND"));
   }
   sockaddr_un address = {};
   address.sun_family = AF_UNIX;
   if (path.size() >= sizeof address.sun_path) {
-    return FailWith("cannot reach the control socket " + path + ": the path has more than " +
+    return FailWith("cannot reach the control socket " + path + ": the path is longer than " +
                     Count(sizeof address.sun_path - 1, "byte") +
-                    "; expected a shorter one, such as a relative path");
+                    "; use a shorter one, such as a relative path");
   }
   path.copy(address.sun_path, path.size());
   const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
     const std::string why = std::strerror(errno);
     close(fd);
-    return FailWith("nobody serves at " + path + ": " + why);
+    return FailWith("cannot connect to the control socket " + path + ": " + why);
   }
   std::string text;
   for (const std::string& line : lines) text += line + "\n";
@@ -205,7 +204,7 @@ int SendControlLines(const ServeOptions& options) {
     }
   }
   close(fd);
-  if (answered < lines.size()) return FailWith("the service at " + path + " has not answered");
+  if (answered < lines.size()) return FailWith("the service at " + path + " did not answer");
   return done == lines.size() ? kConforms : kFinding;
 }
 
@@ -221,22 +220,28 @@ int Run(const ServeOptions& options) {
 
 Command AddServe(CommandLine& line) {
   auto options = std::make_shared<ServeOptions>();
-  CommandLine& serve = line.AddSubcommand("serve", "Serve CMAP to real clients, as corosync does");
+  CommandLine& serve =
+      line.AddSubcommand("serve", "Run the simulated CMAP service in real time, for real clients");
   serve.AddOption("--plan", takes::kInputFile, options->plan,
-                  "Plan with initial keys, service faults, and the steps of other clients; - reads "
+                  "Plan with initial keys, service faults and steps of simulated clients, or - for "
                   "standard input");
   serve.AddChoice("--transport", {"shm", "socket"}, options->transport,
-                  "Transport of libqb (default: the plan's)");
-  serve.AddOption("--name", "NAME", options->name, "Name of the service (default: cmap)");
+                  "IPC transport of libqb (default: as in the plan)");
+  serve.AddOption("--name", "NAME", options->name,
+                  "Name under which the service listens (default: cmap)");
   serve.AddOption("--control", takes::kPath, options->control,
                   "Create a socket at PATH that accepts steps, faults and `dump`, one per line");
-  serve.AddOption("--tell", "LINE", options->tell,
-                  "Do not serve: send LINE to the control socket and print the answer");
+  serve.AddOption(
+      "--tell", "LINE", options->tell,
+      "Send LINE to the control socket of a running service and print the answer; repeatable");
   serve.AddOption("command", "COMMAND ARG...", options->command,
-                  "After --: a command that runs beside the service, in namespaces of its own");
+                  "Command, after --, to run together with the service in private namespaces");
   DeclareServeRules(serve);
   serve.SetFooter(
-      "With a command, the service ends with it, and the exit status is the command's.\n\n"
+      "With a command, the service stops when the command exits, and cmapsim returns its status.\n"
+      "Without a command, the service runs until it receives SIGINT or SIGTERM.\n"
+      "With --tell, the exit status is 0 if every answer is CS_OK, and 1 otherwise.\n"
+      "The exit status is 2 if the service cannot start, or does not answer.\n\n"
       "Examples:\n"
       "  cmapsim serve -- sh -c 'corosync-cmapctl -s test.a u8 1; corosync-cmapctl -g test.a'\n"
       "  cmapsim serve --plan=PLAN --transport=socket -- ./my-tests\n"

@@ -21,7 +21,8 @@ ServiceCompanion::ServiceCompanion(server::PlannedServiceOptions options)
 
 void ServiceCompanion::operator()(
     const std::function<void(const std::string& problem)>& ready) const {
-  if (message_ == nullptr) return ready("the service cannot map memory for its errors");
+  if (message_ == nullptr)
+    return ready("cannot map shared memory for the service's error messages");
   static char* shared = nullptr;
   shared = message_;
   // The first message names the cause. It is stored before a client can notice the service's end.
@@ -34,7 +35,7 @@ void ServiceCompanion::operator()(
   ready(begun ? "" : begun.error());
   const bool has_crashed = begun && !service->Run();
   service.reset();  // removes its files
-  CheckInvariant(!has_crashed, "the simulated service has crashed");
+  CheckInvariant(!has_crashed, "the simulated service crashed");
 }
 
 ErrorOr<void> ServiceCompanion::Check() const {

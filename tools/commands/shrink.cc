@@ -68,9 +68,10 @@ const PlanFinding* PlanFindingWithId(const std::vector<PlanFinding>& findings,
 // Returns why a run without a finding does not show that the plan is harmless. Empty: it does.
 std::string WhyNotJudged(std::string_view trace) {
   if (const auto ending = EndingOf(trace); ending && ending->kind == EndingKind::kLimit) {
-    return "its run ended early, as " + std::string(ending->words);
+    return "the run ended early with " + std::string(ending->words);
   }
-  if (trace.find(" NOT_OFFERED") != trace.npos) return "it calls a function that is not offered";
+  if (trace.find(" NOT_OFFERED") != trace.npos)
+    return "it calls a function that the target does not provide";
   return {};
 }
 
@@ -95,7 +96,7 @@ class ShrinkRun {
     const PlanFinding* chosen = FirstMatchingFinding(*findings, options_.clause);
     if (chosen == nullptr) return ReportNothingToShrink(*findings);
     name_ = chosen->id;
-    Inform("cmapsim: it shows: " + name_);
+    Inform("cmapsim: the plan reproduces: " + name_);
     plan = WithExplicitSchedule(std::move(plan));
     const size_t steps = CountSteps(plan);
     const ShrunkPlan small = ShrinkStructure(
@@ -109,10 +110,10 @@ class ShrinkRun {
     if (const std::string why = WhyNotJudged(judge_.trace()); !why.empty()) {
       return Error(options_.run.plan + " was not judged on " + target_.info().name + ": " + why);
     }
-    Inform("cmapsim: " + options_.run.plan + " shows nothing bad on " + target_.info().name +
+    Inform("cmapsim: " + options_.run.plan + " has no finding on " + target_.info().name +
            (options_.clause.empty() ? "" : " that matches --clause"));
     for (const PlanFinding& other : findings) {
-      Inform("cmapsim: it shows: " + other.id);
+      Inform("cmapsim: the plan reproduces: " + other.id);
     }
     return kConforms;
   }
@@ -136,14 +137,15 @@ class ShrinkRun {
     const auto findings = judge_.Judge(small.plan);
     if (!findings) return Error(findings.error());
     const PlanFinding* still = PlanFindingWithId(*findings, name_);
-    std::fprintf(stderr, "cmapsim: from %s to %zu, by trying %s%s\n", Count(steps, "step").c_str(),
-                 CountSteps(small.plan), Count(small.tried, "plan").c_str(),
+    std::fprintf(stderr, "cmapsim: shrunk from %s to %zu after trying %s%s\n",
+                 Count(steps, "step").c_str(), CountSteps(small.plan),
+                 Count(small.tried, "plan").c_str(),
                  small.complete ? "" : "; stopped by --seconds");
     std::string head = "# shows: " + name_ + "\n# on: " + target_.info().name + "\n";
     if (still == nullptr) {
-      Inform("cmapsim: note: the small plan did not show it again when it was run once more");
+      Inform("cmapsim: note: the shrunk plan did not reproduce the failure when it was rerun");
     } else {
-      Inform("cmapsim: it still shows: " + name_ + (still->detail.empty() ? "" : ": ") +
+      Inform("cmapsim: the shrunk plan reproduces: " + name_ + (still->detail.empty() ? "" : ": ") +
              still->detail);
       if (!still->known.empty()) {
         Inform("cmapsim: known departure: " + still->known);
@@ -164,7 +166,7 @@ class ShrinkRun {
         plan, name_, std::filesystem::absolute(options_.c_program).lexically_normal(),
         options_.run.target.library);
     if (program) return WriteOutput(options_.c_program, *program);
-    Inform("cmapsim: note: no C program can show it: " + program.error());
+    Inform("cmapsim: note: cannot write the plan as a C program: " + program.error());
     return {};
   }
 
@@ -181,7 +183,7 @@ ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
       !known)
     return Error(known.error());
   if (!options.output.empty() && options.output == options.c_program)
-    return Error("--output and --c-program name one file; expected one for each");
+    return Error("--output and --c-program name the same file; use a separate file for each");
   const auto plan = ReadPlan(options.run.plan);
   if (!plan) return Error(plan.error());
   for (const auto& [option, path] :
@@ -204,32 +206,36 @@ ErrorOr<int> Shrink(const ShrinkCommandOptions& options) {
 
 Command AddShrink(CommandLine& line) {
   auto options = std::make_shared<ShrinkCommandOptions>();
-  CommandLine& shrink = line.AddSubcommand(
-      "shrink", "Make a plan that shows a finding as small as possible, and print it");
-  shrink.SetForms(
-      {.usual = kShrinkPlan,
-       .with_cluster = kShrinkCluster,
-       .of_clusters = "Make a cluster's plan that shows a finding smaller, and print it"});
+  CommandLine& shrink =
+      line.AddSubcommand("shrink", "Minimise a failing plan and print the result");
+  shrink.SetForms({.usual = kShrinkPlan,
+                   .with_cluster = kShrinkCluster,
+                   .of_clusters = "Minimise a failing cluster plan and print the result"});
   AddSearchOptions(shrink, options->of_cluster);
   AddClusterRules(shrink);
   shrink.OnlyFor(kShrinkPlan);
   AddPlanOptions(shrink, options->run);
-  shrink.AddOption("--expectations", takes::kInputFile, options->expectations,
-                   "Known departures of the target (default: those of corosync 3.1)");
+  shrink.AddOption(
+      "--expectations", takes::kInputFile, options->expectations,
+      "File of known departures from the manual pages (default: those of corosync 3.1)");
   shrink.AddOption(
       "--clause", "GLOB", options->clause,
-      "Clause that the small plan must still break (default: the most severe finding)");
+      "Clause that the shrunk plan must still violate (default: the most severe finding)");
   shrink.AddOption("--seconds", "N", options->seconds, "Time limit in seconds (default: 60)")
       .InRealRange(0, 86400);
   shrink.AddOption("--output", takes::kPath, options->output,
                    "Write the plan to PATH (default: standard output)");
   shrink.AddOption(
       "--c-program", takes::kPath, options->c_program,
-      "Also write a C program to PATH that shows the finding with libcmap alone, if possible");
+      "If possible, also write a C program to PATH that reproduces the finding using only libcmap");
   shrink.AlsoFor(kShrinkCluster, {"plan", "--corosync", "--corosync-library-dir", "--writable",
                                   "--clause", "--output"});
   DeclareShrinkRules(shrink);
   shrink.SetFooter(
+      "Exit status:\n"
+      "  0  the plan does not fail, so there is nothing to shrink\n"
+      "  1  the plan fails, and the shrunk plan was written\n"
+      "  2  a usage error, or the plan could not be run to completion\n\n"
       "Examples:\n"
       "  cmapsim shrink --library=BUILD/lib/libcmap.so.4 found.yaml >small.yaml\n"
       "  cmapsim shrink --clause='cmap_dispatch.*' --c-program=small.c found.yaml");

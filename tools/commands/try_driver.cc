@@ -194,7 +194,8 @@ std::string DescribeLessonResult(const DriverLesson& lesson, const LessonResult&
 
 int Run(const DriverTestOptions& options) {
   if (options.program.empty()) {
-    return FailWith("expected a driver after --, as in: cmapsim driver-test -- python3 driver.py");
+    return FailWith(
+        "missing driver command after --, as in: cmapsim driver-test -- python3 driver.py");
   }
   auto host = FindPreload(kDriverHost);
   if (!host) return FailWith(host.error());
@@ -231,13 +232,19 @@ int Run(const DriverTestOptions& options) {
 
 Command AddDriverTest(CommandLine& line) {
   auto options = std::make_shared<DriverTestOptions>();
-  CommandLine& test = line.AddSubcommand(
-      "driver-test", "Report what a driver for another language does not do yet");
+  CommandLine& test =
+      line.AddSubcommand("driver-test", "Test a driver for another language, function by function");
   test.TakeProgram(options->program);
   test.AddChoice("--transport", {"shm", "socket"}, options->transport,
-                 "Transport of the service (default: shm)");
-  test.AddFlag("-v", options->verbose, "Show the lines of both sides for all functions");
+                 "IPC transport of libqb (default: shm)");
+  test.AddFlag("-v", options->verbose,
+               "Show the messages between cmapsim and the driver for every function");
   test.SetFooter(
+      "Pass the driver's command after --. To write a driver, see docs/guides/porting.md.\n\n"
+      "Exit status:\n"
+      "  0  every function that the driver offers answers as expected\n"
+      "  1  a function gives a wrong answer\n"
+      "  2  the driver cannot be started, or does not offer cmap_initialize\n\n"
       "Examples:\n"
       "  cmapsim driver-test -- python3 fixtures/drivers/driver.py\n"
       "  cmapsim check --driver='python3 fixtures/drivers/driver.py'");

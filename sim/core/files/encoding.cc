@@ -10,7 +10,7 @@ inline namespace core {
 namespace {
 
 ErrorOr<std::string> FromUtf16(std::string_view bytes) {
-  const auto refusal = Error("is UTF-16, and cannot be converted; save it as UTF-8");
+  const auto refusal = Error("is UTF-16 and cannot be converted; save it as UTF-8");
   iconv_t converter = iconv_open("UTF-8", "UTF-16");
   if (reinterpret_cast<intptr_t>(converter) == -1) return refusal;
   std::string text(2 * bytes.size(), '\0');

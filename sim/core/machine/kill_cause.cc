@@ -35,10 +35,10 @@ std::string CauseOfKill() {
   const int64_t kills = OutOfMemoryKills();
   if (kills > 0) {
     return "the kernel's out-of-memory killer ran " + Count(kills, "time") +
-           " meanwhile: free memory, or raise the limit of this control group";
+           " during the run; free some memory, or raise the cgroup's memory limit";
   }
-  return "the kernel names no reason: look for who ends processes here (a time limit, a limit of "
-         "the container, kill), and run it again without that";
+  return "the cause is unknown; check whether a time limit, a container limit or another process "
+         "kills processes on this machine, and then try again";
 }
 
 }  // namespace core

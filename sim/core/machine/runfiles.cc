@@ -55,8 +55,8 @@ std::optional<std::string> FindBelowRoots(std::string_view place, int mode) {
 ErrorOr<std::string> FindFileWithAccess(std::string_view place, int mode) {
   const auto found = FindBelowRoots(place, mode);
   if (!found) {
-    return Error("missing file: " + std::string(place) + ", expected below " + Roots()[0] +
-                 "; install cmapsim again, or build it with: bazel build //tools:cmapsim");
+    return Error("missing file: " + std::string(place) + ", expected under " + Roots()[0] +
+                 "; reinstall cmapsim, or build it with: bazel build //tools:cmapsim");
   }
   if (g_file_check == nullptr) return *found;
   return g_file_check(place, *found).map([&] { return *found; });
@@ -74,8 +74,8 @@ class PlainNames {
   ErrorOr<std::string> Of(const std::string& path) {
     const std::lock_guard lock(mutex_);
     const std::string problem = path +
-                                ": cannot be preloaded from a path with a blank or a colon, and a "
-                                "link in /tmp cannot be made";
+                                ": cannot preload a library whose path contains a space or a "
+                                "colon, and cannot create a link to it in /tmp";
     if (owner_ == 0) {
       if (mkdtemp(directory_.data()) == nullptr) return SystemError(problem);
       owner_ = getpid();

@@ -38,7 +38,7 @@ class GlobSyntax {
 
   unsigned char ReadPlain(bool escaped = true) {
     if (Next("\\") && ++at_ == glob_.size()) {
-      Refuse(--at_, R"(nothing follows the "\"; write "\\" for the character itself)");
+      Refuse(--at_, R"(trailing "\"; write "\\" for a literal backslash)");
     }
     if (escaped) pattern += '\\';
     pattern += glob_[at_];
@@ -58,7 +58,7 @@ class GlobSyntax {
       }
       Next("[:") ? ReadClass() : ReadRange();
     }
-    Refuse(begin, R"(no "]" closes the set; add it, or write "\[" for the character itself)");
+    Refuse(begin, R"(missing "]"; add it, or write "\[" for a literal bracket)");
   }
 
   // "a" or "a-c".
@@ -76,7 +76,7 @@ class GlobSyntax {
     const size_t end = glob_.find(":]", at_ + 2);
     const std::string name(glob_.substr(at_ + 2, end - at_ - 2));
     if (end == glob_.npos || std::wctype(name.c_str()) == 0) {
-      return Refuse(at_, R"("[:" begins no class of characters; expected one as "[:digit:]")");
+      return Refuse(at_, R"(invalid character class; expected one such as "[:digit:]")");
     }
     pattern.append("[:").append(name).append(":]");
     at_ = end + 2;

@@ -71,15 +71,15 @@ TEST(Glob, WithBadSyntaxIsRefusedWithItsColumn) {
     const char* glob;
     const char* error;
   };
-  for (const Bad& bad : {Bad{"cmap_[get", "bad glob at column 6: no \"]\" closes the set"},
-                         Bad{"[", "bad glob at column 1: no \"]\" closes"},
-                         Bad{"[]", "bad glob at column 1: no \"]\" closes"},
-                         Bad{"[!]", "bad glob at column 1: no \"]\" closes"},
-                         Bad{"[a\\", "bad glob at column 3: nothing follows the \"\\\""},
-                         Bad{"ab\\", "bad glob at column 3: nothing follows the \"\\\""},
+  for (const Bad& bad : {Bad{"cmap_[get", "bad glob at column 6: missing \"]\""},
+                         Bad{"[", "bad glob at column 1: missing \"]\""},
+                         Bad{"[]", "bad glob at column 1: missing \"]\""},
+                         Bad{"[!]", "bad glob at column 1: missing \"]\""},
+                         Bad{"[a\\", "bad glob at column 3: trailing \"\\\""},
+                         Bad{"ab\\", "bad glob at column 3: trailing \"\\\""},
                          Bad{"x[c-a]", "bad glob at column 3: the range c-a is empty"},
-                         Bad{"[[:digits:]]", "bad glob at column 2: \"[:\" begins no class"},
-                         Bad{"[[:digit", "bad glob at column 2: \"[:\" begins no class"}}) {
+                         Bad{"[[:digits:]]", "bad glob at column 2: invalid character class"},
+                         Bad{"[[:digit", "bad glob at column 2: invalid character class"}}) {
     const auto glob = Glob::Parse(bad.glob);
     ASSERT_FALSE(glob) << bad.glob;
     EXPECT_TRUE(glob.error().starts_with(bad.error)) << bad.glob << ": " << glob.error();

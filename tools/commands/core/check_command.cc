@@ -51,8 +51,8 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
   for (const std::string& change : update->changes) Inform(change);
   WarnOfExcusedCrashes(update->expectations, path);
   if (std::ranges::any_of(outcome.reports, &TargetReport::cases_left_out)) {
-    Inform("cmapsim: note: cases were left out after others had crashed or hung, so a check with " +
-           path + " may find more; update that file in the same way");
+    Inform("cmapsim: note: some cases were skipped after others crashed or hung, so a check with " +
+           path + " may find more failures; if so, run --update-expectations again");
   }
   Inform("expectations: " + path + ", " + Count(update->changes.size(), "change"));
   return WriteOutput(path, update->text);
@@ -103,25 +103,32 @@ Command AddCheck(CommandLine& line, const std::string& findings_directory,
                  const CheckExtensions& extensions) {
   auto options = std::make_shared<CheckCommandOptions>();
   options->check.search.findings = findings_directory;
-  CommandLine& check = line.AddSubcommand(
-      "check", "Check a client library against the promises of the manual pages");
-  check.SetForms({.usual = kCheckLibrary,
-                  .with_cluster = kCheckClusters,
-                  .of_clusters = "Check a build of corosync with shipped and generated clusters"});
+  CommandLine& check =
+      line.AddSubcommand("check", "Check libcmap and corosync against their manual pages");
+  check.SetForms(
+      {.usual = kCheckLibrary,
+       .with_cluster = kCheckClusters,
+       .of_clusters = "Check a build of corosync by running shipped and generated cluster plans"});
   AddCheckOptions(check, options->check);
   extensions.add_cluster_rules(check);
   check.OnlyFor(kCheckLibrary);
   check
       .AddOption("--update-expectations", takes::kFile, options->update_expectations,
-                 "Write new expectations to FILE: those that were used, with what this run showed")
+                 "Update the expectations with the results of this check, and write them to FILE")
       .OmitFromRerunCommand();
   check.OnlyFor(kCheckLibrary | kCheckClusters);
   check
       .AddFlag("-v", options->check.search.verbose,
-               "Show every clause, the reason for each one that does not pass, and what evidence "
-               "is missing; of clusters, the details of known defects")
+               "List every clause, with reasons for failures and missing evidence; with --cluster, "
+               "show the details of known defects")
       .OmitFromRerunCommand();
   check.SetFooter(
+      "Runs generated test cases and checks each call against the requirements (clauses) of the\n"
+      "manual pages.\n\n"
+      "Exit status:\n"
+      "  0  the tested software conforms; known departures from the manual pages are allowed\n"
+      "  1  a clause fails, or an expected departure did not occur\n"
+      "  2  a usage error, or the check is incomplete or inconclusive\n\n"
       "Examples:\n"
       "  cmapsim check --service=sim --cases=300\n"
       "  cmapsim check --library=BUILD/lib/libcmap.so.4\n"

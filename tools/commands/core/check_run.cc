@@ -73,7 +73,8 @@ class Check {
   void ReportRegainedFunctions(const TargetInfo& target) {
     for (const std::string& function : targets_.expectations().lacks) {
       if (!IsListed(function, target.lacking_functions))
-        progress_.Say("fixed: " + function + " is there; take it out of `lacks`");
+        progress_.Say("fixed: " + function +
+                      " is now available; remove it from `lacks` in the expectations file");
     }
   }
 
@@ -98,10 +99,11 @@ class Check {
       // Once one target could not be checked, skip the others, because they would fail alike.
       if (!outcome.problem.empty()) {
         outcome.skipped.push_back(
-            target.name + (Interrupted() ? ": skipped: the check was interrupted"
-                           : search_.limits.IsLate()
-                               ? ": skipped: the time was over"
-                               : ": skipped: an error with an earlier target ended the check"));
+            target.name +
+            (Interrupted() ? ": skipped: the check was interrupted"
+             : search_.limits.IsLate()
+                 ? ": skipped: the time limit was reached"
+                 : ": skipped: the check stopped after an error in an earlier target"));
         continue;
       }
       RunnerOptions runner = target.runner;
@@ -164,7 +166,7 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
   command.AlsoFor(kCheckClusters, {"--corosync", "--corosync-library-dir", "--writable"});
   command
       .AddOption("--shrink-seconds", "N", options.shrink_seconds,
-                 "Time for shrinking the plans of findings, in seconds (default: 10)")
+                 "Time limit for shrinking failing cases, in seconds (default: 10)")
       .InRealRange(0, 86400)
       .OmitFromRerunCommand();
   AddSearchOptions(command, options.search);

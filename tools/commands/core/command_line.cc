@@ -44,12 +44,12 @@ class HelpFormatter : public CLI::Formatter {
 // Names the unknown word, and suggests a similar one.
 std::string DescribeUnexpected(const CLI::App& app) {
   const std::vector<std::string> words = app.remaining();
-  if (words.empty()) return "an argument was not expected";
+  if (words.empty()) return "unexpected argument";
   const std::string word = words.front().substr(0, words.front().find('='));
   if (!word.starts_with('-')) return "unexpected argument " + Quoted(word);
   const CLI::Option* const program = app.get_option_no_throw("program");
   if (program != nullptr && program->count() > 0) {
-    return "unknown option " + Quoted(word) + "; options of the program go after --, as in " +
+    return "unknown option " + Quoted(word) + "; put the program and its options after --, as in " +
            app.get_name() + " -- " + program->results().front() + " " + word;
   }
   std::vector<std::string> names;
@@ -68,7 +68,7 @@ std::string DescribeEmptyOption(const CLI::App& app, std::string_view argument) 
   const std::string name(argument.substr(0, argument.size() - 1));
   const CLI::Option* const option = app.get_option_no_throw(name);
   if (option == nullptr || option->get_type_name().empty()) return {};
-  return name + ": there is no value after =; expected " + option->get_type_name();
+  return name + ": missing value after =; expected " + option->get_type_name();
 }
 
 std::string DescribeEmptyArgument(const CLI::App& app) {
@@ -235,9 +235,9 @@ void CommandLine::LetLastValueWin() {
 void CommandLine::SetForms(CommandForms forms) {
   forms_ = std::move(forms);
   if (forms_.with_cluster == 0) return;
-  AddFlag(
-      "--cluster", has_cluster_,
-      forms_.of_clusters + "; `cmapsim help " + name() + " --cluster` has the options for that");
+  AddFlag("--cluster", has_cluster_,
+          forms_.of_clusters + "; `cmapsim help " + name() +
+              " --cluster` lists the options of this mode");
 }
 
 void CommandLine::AlsoFor(unsigned forms, const std::vector<std::string>& names) {
@@ -291,7 +291,7 @@ void CommandLine::HideOtherForms(bool of_clusters) {
   if (!of_clusters) return;
   app_->description(forms_.of_clusters)->footer("");
   app_->get_option("--cluster")
-      ->description("The command is about clusters (docs/clusters/guides/cluster.md)");
+      ->description("Test a cluster (see docs/clusters/guides/cluster.md)");
 }
 
 std::string CommandLine::DescribeOtherForm() const {
@@ -299,15 +299,15 @@ std::string CommandLine::DescribeOtherForm() const {
     if (one.option_->count() == 0 || (one.forms_ & form()) != 0) continue;
     if (one.option_->get_lnames().empty()) {
       return "unexpected argument " + Quoted(one.option_->results().front()) +
-             "; expected a program after --, and its plan with --plan";
+             "; put the program after --, and pass its plan with --plan";
     }
     const std::string option = "--" + one.option_->get_lnames().front();
-    if (has_cluster_) return option + " is not for clusters; expected no --cluster with it";
+    if (has_cluster_) return option + " cannot be used with --cluster";
     if ((one.forms_ & forms_.with_program) != 0)
-      return option + " is only for " + name() + "s of programs; expected -- PROGRAM with it";
+      return option + " is only for " + name() + "s of programs; add -- PROGRAM";
     if ((one.forms_ & forms_.usual) != 0)
-      return option + " is only for " + name() + "s of plans; expected no program with it";
-    return option + " is only for clusters; expected --cluster with it";
+      return option + " is only for " + name() + "s of plans; it cannot be used with a program";
+    return option + " is only for clusters; add --cluster";
   }
   return {};
 }
@@ -346,7 +346,8 @@ bool CommandLine::TermHolds(std::string_view term, const std::vector<CommandFact
   if (const auto fact = std::ranges::find(facts, term, &CommandFact::term); fact != facts.end())
     return fact->holds;
   const CommandOption* const option = OptionOf(term);
-  if (option == nullptr) throw std::logic_error("a rule names the unknown " + std::string(term));
+  if (option == nullptr)
+    throw std::logic_error("an option rule refers to the unknown option " + std::string(term));
   const size_t equals = term.find('=');
   if (equals == term.npos) return option->parsed_ != option->defaults_;
   return (by_default || option->option_->count() > 0) &&
@@ -403,7 +404,7 @@ ErrorOr<void> CommandLine::CheckAliasesAgree() const {
     if (one.variable_ == nullptr || one.option_->count() == 0) continue;
     const CLI::Option* const first = given.emplace(one.variable_, one.option_).first->second;
     if (first->results() == one.option_->results()) continue;
-    return Error(fmt::format("--{} is another name of --{}; expected one of them",
+    return Error(fmt::format("--{} is an alias for --{}; use only one of them",
                              one.option_->get_single_name(), first->get_single_name()));
   }
   return {};

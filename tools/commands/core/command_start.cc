@@ -69,7 +69,7 @@ ErrorOr<void> CheckInterposedExports(std::string_view place, const std::string& 
     if (auto checked = CheckInterposedExports(further, *found); !checked) return checked;
   }
   const auto symbols = ReadDynamicSymbols(path);
-  if (!symbols) return Error(symbols.error() + "; install cmapsim again");
+  if (!symbols) return Error(symbols.error() + "; reinstall cmapsim");
   std::unordered_set<std::string_view> exports;
   for (size_t i = 0; i < symbols->exports.size(); ++i) {
     // Count only unversioned symbols, because a versioned one does not interpose libc's function.
@@ -84,8 +84,8 @@ ErrorOr<void> CheckInterposedExports(std::string_view place, const std::string& 
 ErrorOr<void> CheckOutsideWorld() {
   if (!cmapsim_is_in_world()) return {};
   return Error(
-      "this command runs inside a world of another cmapsim, and worlds cannot be nested; leave out "
-      "one of the two commands");
+      "this command is running inside the world of another cmapsim command, and worlds cannot be "
+      "nested; remove one of the two commands");
 }
 
 std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments) {

@@ -13,7 +13,9 @@ inline namespace tools {
 namespace {
 
 auto ErrorOfMissingPart(const std::string& option) {
-  return Error(option + ": this program is only a part of cmapsim; use tools/check, or cmapsim");
+  return Error(option +
+               ": not supported by this partial build of cmapsim; use tools/check or the full "
+               "cmapsim command");
 }
 
 std::vector<Command> AddOnlyCheckCommand(CommandLine& line, const std::string& findings_directory,

@@ -14,9 +14,10 @@ int FailWith(const std::string& message) {
   const std::string refusal = std::string(": ") + std::strerror(EAGAIN);
   const bool lacks_processes =
       message.ends_with("fork" + refusal) || message.ends_with("clone" + refusal);
-  Inform(
-      g_speaker + (": " + message) +
-      (lacks_processes ? "; allow 1024 processes, with ulimit -u and for the control group" : ""));
+  Inform(g_speaker + (": " + message) +
+         (lacks_processes
+              ? "; allow 1024 processes, both with ulimit -u and in the cgroup's pids.max"
+              : ""));
   return kProblem;
 }
 

@@ -38,7 +38,7 @@ ErrorOr<void> CheckOutput(const std::string& option, const std::string& path,
       struct stat read = {};
       if (stat(input.c_str(), &read) != 0) continue;
       if (read.st_dev != status.st_dev || read.st_ino != status.st_ino) continue;
-      return Error(said + "is also what the command reads; expected another file");
+      return Error(said + "is also an input of this command; choose another file");
     }
   }
   const size_t slash = path.rfind('/');

@@ -14,7 +14,7 @@ inline constexpr char kNoteOnOverlay[] =
 inline void AddWritableOption(CommandLine& line) {
   line.AddRepeatable(
       "--writable", takes::kInputDirectory, WritableDirectories(),
-      "Let runs write to this real directory, for example for sanitizer logs. Repeatable");
+      "Allow runs to write to this real directory, for example for sanitizer logs; repeatable");
 }
 
 }  // namespace tools

@@ -64,8 +64,8 @@ ErrorOr<DebugStop> ParseDebugPlace(std::string_view text) {
     const std::string_view word = TakeTo(text, ", ");
     if (ParsePlaceWord(word, place)) continue;
     return Error(Quoted(word) +
-                 " is invalid; expected one of crash, fault, end, a time such as 90s or 12.5s, "
-                 "and line=N, and optionally ,node=NAME and ,process=NAME or ,program=N");
+                 " is invalid; expected crash, fault, end, line=N or a time such as 12.5s, "
+                 "optionally followed by ,node=NAME and ,process=NAME or ,program=N");
   } while (!text.empty());
   return place;
 }
@@ -75,17 +75,19 @@ std::string WhyNotReached(const DebugStop& place) {
   if (!place.node.empty()) who += " on " + place.node;
   switch (place.kind) {
     case DebugStop::kWrong:
-      return who + " neither crashes nor hangs; --gdb=fault, --gdb=end or a time stop it elsewhere";
+      return who +
+             " neither crashes nor hangs; to stop it elsewhere, use --gdb=fault, --gdb=end or "
+             "--gdb=TIME";
     case DebugStop::kCrash:
       return who + " does not crash";
     case DebugStop::kFault:
       return "no fault is injected";
     case DebugStop::kEnd:
-      return who + " does not end by itself";
+      return who + " does not exit by itself";
     case DebugStop::kTime:
       return "the run ends before that time";
     default:
-      return "the trace has no such line, or only in its summary";
+      return "the trace has no such line, or the line is part of its summary";
   }
 }
 

@@ -28,12 +28,12 @@ namespace {
 std::string DescribeWorldStop(const WorldStop& stop) {
   switch (stop.reason()) {
     case StopReason::kCrash:
-      if (stop.state().signal == 0) return "at a sanitizer's report";
+      if (stop.state().signal == 0) return "at a sanitizer report";
       return "at " + SignalName(stop.state().signal);
     case StopReason::kFault:
       return "at the injected fault";
     case StopReason::kExit:
-      return "at its end";
+      return "at its exit";
     case StopReason::kEnd:
       return "where the run ends";
     case StopReason::kLine:
@@ -65,13 +65,12 @@ DebugStop UseStepIfPlanHasNoFault(const Plan& plan, DebugStop place) {
 }  // namespace
 
 void AddDebugOptions(CommandLine& line, DebugOptions& options) {
-  line.AddFlag(
-      "--gdb", "PLACE", options.place, kWhereItGoesWrong,
-      "Open gdb where the run goes wrong, or with --gdb=PLACE at crash, fault, end, a time "
-      "such as 12.5s, line=N of the trace, or clause=ID of a library's plan; add ,node=NAME "
-      "and ,process=NAME to choose");
+  line.AddFlag("--gdb", "PLACE", options.place, kWhereItGoesWrong,
+               "Stop the run in gdb where it fails, or at PLACE: crash, fault, end, a time such as "
+               "12.5s, line=N of the trace, or clause=ID for a library; append ,node=NAME or "
+               ",process=NAME to select a process");
   line.AddOption("--core", takes::kPath, options.core,
-                 "Write a core of the process that crashes to PATH");
+                 "Write a core file of the crashing process to PATH");
 }
 
 Debugger::Debugger(DebugOptions options) : options_(std::move(options)), core_(&ReadCore) {}
@@ -83,7 +82,8 @@ ErrorOr<std::unique_ptr<Debugger>> Debugger::Make(const DebugOptions& options) {
   if (auto begun = debugger->session_.RequestStopAt(options.place); !begun)
     return Error(begun.error());
   if (!debugger->place().clause.empty())
-    return Error("--gdb: clause= is for a library's plan; expected another place");
+    return Error(
+        "--gdb: clause= works only for a plan that tests a library; choose another place to stop");
   return debugger;
 }
 
@@ -202,9 +202,9 @@ ErrorOr<StoppedThread> Debugger::ChooseThread(const WorldStop& stop) const {
     if (is_there && thread.number == thread.process)
       AddListed(running, fmt::format("{} ({})", thread.program, thread.process));
   }
-  return Error(fmt::format("no such process runs{} then; there {}",
+  return Error(fmt::format("no such process is running{} at that point; running processes: {}",
                            place().node.empty() ? "" : " on " + place().node,
-                           running.empty() ? "is none" : "are " + running));
+                           running.empty() ? "none" : running));
 }
 
 ErrorOr<Debugger::Core> Debugger::ReadCore(const WorldStop& stop) {
@@ -219,7 +219,7 @@ ErrorOr<void> Debugger::WriteCore() const {
   if (options_.core.empty()) return {};
   const auto kept = core_.kept();
   if (!kept) {
-    Inform("cmapsim: note: --core: no process has crashed, so there is no core");
+    Inform("cmapsim: note: --core: no process crashed, so no core file was written");
     return {};
   }
   const ErrorOr<Core>& core = *kept;
@@ -235,7 +235,9 @@ void Debugger::OnStop(WorldStop& stop) {
   // Under gdb, the limit on processor time interrupts the process, and does not end the run.
   if (stop.reason() == StopReason::kEnd && stop.state().interrupts &&
       session_.Interrupt(stop.subject())) {
-    Inform("cmapsim: it has computed for the time of --cpu-limit without a call");
+    Inform(
+        "cmapsim: interrupted, because the process reached --cpu-limit without making a system "
+        "call");
     return stop.request().Add(StopReason::kEnd);
   }
   if (!options_.core.empty()) core_.OnStop(stop);

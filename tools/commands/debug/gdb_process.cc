@@ -93,10 +93,11 @@ define rewind
   source /proc/self/fd/8
 end
 document rewind
-Run again from the start, and stop at another place. Breakpoints stay.
+Restart the run and stop at another place. Breakpoints are preserved.
 Usage: rewind [PLACE]
 PLACE is as for --gdb: crash, fault, end, 12.5s or line=40, optionally with ,node=NAME and ,process=NAME.
--2s and line=-10 count back from here. Without PLACE it goes one step back.
+-2s and line=-10 are relative to the current position.
+Without PLACE, go back one line of the trace, or one second in a cluster.
 end
 source /proc/self/fd/7
 )";
@@ -187,7 +188,7 @@ ErrorOr<void> GdbProcess::CheckInstalled() {
   if (program.find('/') == program.npos ? FindInPath(program, "").has_value()
                                         : IsFile(program, X_OK))
     return {};
-  return Error(program + " is not found; install the package gdb");
+  return Error(program + " was not found; install the package gdb");
 }
 
 ErrorOr<void> GdbProcess::Attach(const GdbTarget& target) {
@@ -221,7 +222,7 @@ ErrorOr<void> GdbProcess::Attach(const GdbTarget& target) {
     if (line == kAttached) return {};
     if (line) RefuseRewind();
   }
-  return Error("gdb has ended before it could attach");
+  return Error("gdb exited before it could attach");
 }
 
 ErrorOr<void> GdbProcess::Start(const GdbTarget& target) {

@@ -29,10 +29,10 @@ ErrorOr<void> CheckPtrace(pid_t pid) {
   const int status = child < 0 ? errno : ShellStatus(AwaitEnd(child));
   if (status == 0) return {};
   constexpr int kBySignal = 128;  // a seccomp filter may kill the child instead of refusing
-  return Error(std::string("this machine refuses ptrace (") +
+  return Error(std::string("ptrace is not permitted on this machine (") +
                std::strerror(status < kBySignal ? status : EPERM) +
-               "); expected kernel.yama.ptrace_scope of 0 or 1, no other debugger, and in a "
-               "container --cap-add=SYS_PTRACE");
+               "); set kernel.yama.ptrace_scope to 0 or 1, detach any other debugger, and use "
+               "--cap-add=SYS_PTRACE for a container");
 }
 
 }  // namespace
@@ -53,10 +53,10 @@ ErrorOr<void> GdbSession::ResolvePlacesWith(Resolver resolve, std::optional<Nano
 }
 
 ErrorOr<void> GdbSession::SetStopPlace(const DebugStop& place) {
-  if (place.line < 0) return Error("--gdb: expected the number of a line, from 1");
+  if (place.line < 0) return Error("--gdb: line numbers start at 1");
   if (const Nanos start = -formed_.value_or(0); place.at < start)
-    return Error("--gdb: the run begins after that time; expected " + FormatSeconds(start) +
-                 "s or later");
+    return Error("--gdb: that time is before the start of the run; expected " +
+                 FormatSeconds(start) + "s or later");
   const auto resolved = resolve_(place);
   if (!resolved) return Error("--gdb: " + resolved.error());
   place_ = *resolved;
@@ -89,7 +89,8 @@ void GdbSession::Open(const GdbTarget& target, const std::string& message) {
       Inform(
           "cmapsim: main has returned; to step through it, set a breakpoint, `rewind` to an "
           "earlier time, and `continue`");
-    if (attached_ == 0) Inform("cmapsim: in gdb, `rewind` goes back; `help rewind` says how");
+    if (attached_ == 0)
+      Inform("cmapsim: in gdb, use `rewind` to go back in time; see `help rewind`");
     attached_ = target.pid;
     return gdb_.Attach(target);
   });
@@ -101,8 +102,8 @@ void GdbSession::Open(WorldStop& stop, const ErrorOr<StoppedThread>& thread,
   is_reached_ = true;
   const auto view = thread.and_then([&](const StoppedThread& one) { return stop.View(one); });
   if (!view) {
-    done_ =
-        Error("--gdb: " + view.error() + (thread ? "; expected a machine that allows ptrace" : ""));
+    done_ = Error("--gdb: " + view.error() +
+                  (thread ? "; check that this machine permits ptrace" : ""));
     return;
   }
   const CallStack stack = StackOf(stop, *thread);

@@ -130,9 +130,8 @@ class PlanDebugger : public WorkerDebugger {
                           (target_.live() && place.process == "corosync");
     if (!place.node.empty() || place.program > 0 || !is_known)
       return Error(
-          "a library's plan has no nodes and no programs, and only the process client, and "
-          "corosync if the service "
-          "is real");
+          "a plan that tests a library has no nodes or programs; use process=client, or "
+          "process=corosync with a real service");
     if (!place.clause.empty() && ClauseRegister::Get().Find(place.clause) == nullptr) {
       return Error("unknown clause " + Quoted(place.clause) + NearestClauseHint(place.clause) +
                    " (`cmapsim explain '*'` lists them)");
@@ -208,7 +207,8 @@ class PlanDebugger : public WorkerDebugger {
     for (const StoppedThread& thread : stop.Threads()) {
       if (stop.FileOf(thread) != worker && !thread.waits_for_child) return thread;
     }
-    return Error("the service does not run then; expected process=client, or an earlier line");
+    return Error(
+        "the service is not running at that point; use process=client, or an earlier line");
   }
 
   void OnStop(WorldStop& stop) {
@@ -222,8 +222,9 @@ class PlanDebugger : public WorkerDebugger {
       return session_.Open(stop, stop.subject(), DescribeWantedLine(), FunctionCalledIn(wanted()));
     session_.Open(stop, FindServiceThread(stop),
                   DescribeWantedLine() +
-                      "\ncmapsim: with corosync's symbols, `rbreak ^message_handler_req_lib_cmap` "
-                      "and `continue` lead to the request; process=client chooses the library");
+                      "\ncmapsim: if corosync has debug symbols, "
+                      "`rbreak ^message_handler_req_lib_cmap` and `continue` stop at the request "
+                      "handler; to debug the library instead, use process=client");
   }
 
   GdbSession& session_;
@@ -248,10 +249,11 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
   const auto* const simulated = dynamic_cast<SimulatedTarget*>(&target);
   if (worker == nullptr || !target.info().schedules_client() ||
       (simulated != nullptr && simulated->has_needed_world())) {
-    return Error(simulated == nullptr ? "--gdb: expected a library in virtual time, and no driver; "
-                                        "or the plan's C program after --"
-                                      : "--gdb: this library needs a world; expected "
-                                        "--service=served, and --gdb=PLACE,process=client");
+    return Error(simulated == nullptr
+                     ? "--gdb: cannot debug a driver or a run in real time; debug a library in "
+                       "virtual time, or pass the plan's C program after --"
+                     : "--gdb: this library must run in a world; use --service=served and "
+                       "--gdb=PLACE,process=client");
   }
   PlanDebugger debugger(session, target.info(), plan, *trace);
   const auto debugged =

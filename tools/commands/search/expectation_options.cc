@@ -20,13 +20,13 @@ constexpr int kMaxExit = 255;
 std::string WhyPatternIsInvalid(const std::string& text) {
   const auto pattern = Pattern::Parse(text);
   if (pattern) return {};
-  return pattern.error() + "; expected an extended regular expression, as grep -E takes it";
+  return pattern.error() + "; expected an extended regular expression, as for grep -E";
 }
 
 std::string WhyKeyValueIsInvalid(const std::string& text) {
   const size_t equals = text.find('=');
   const bool fits = equals != std::string::npos && equals > 0 && text.find(' ') > equals;
-  return fits ? "" : "expected KEY=VALUE without a blank before =, such as totem.version=2";
+  return fits ? "" : "expected KEY=VALUE without a space before =, such as totem.version=2";
 }
 
 std::string WhyExitStatusIsInvalid(const std::string& text) {
@@ -71,7 +71,7 @@ ErrorOr<void> AddExpectationsOfFile(ExpectationOptions& options, GivenExpectatio
   const std::string check = fields.TextOr("check", "");
   if (options.check.empty()) options.check = check;
   if (!check.empty() && check != options.check)
-    Inform("cmapsim: note: --check takes the place of `check` in " + options.file);
+    Inform("cmapsim: note: --check overrides `check` in " + options.file);
   for (const YamlNode* const node : fields.Maps("known")) {
     FieldReader one(*node, options.file);
     const std::string finding = one.Text("finding");
@@ -88,19 +88,22 @@ ErrorOr<void> AddExpectationsOfFile(ExpectationOptions& options, GivenExpectatio
 }  // namespace
 
 void AddExpectationOptions(CommandLine& line, ExpectationOptions& options) {
-  line.AddRepeatable("--expect-output", "RE", options.output,
-                     "For programs: every run must print a line that matches; repeatable");
+  line.AddRepeatable(
+      "--expect-output", "RE", options.output,
+      "Require the program to print a line that matches RE in every run; repeatable");
   line.AddRepeatable(
       "--expect-key", "KEY=VALUE", options.keys,
-      "For programs: the key must have this value at the end of every run; repeatable");
-  line.AddRepeatable("--expect-exit", "N", options.exits,
-                     "For programs: the expected exit status of every run; repeatable (default: 0 "
-                     "without a fault, and any that reports an error with one)");
-  line.AddOption("--check", takes::kCommand, options.check,
-                 "For programs: a shell command that checks every run; status 0 is a pass. "
-                 "$CMAPSIM_OUTPUT, $CMAPSIM_KEYS and $CMAPSIM_TRACE name its files");
+      "Require KEY to have this value at the end of every run of the program; repeatable");
+  line.AddRepeatable(
+      "--expect-exit", "N", options.exits,
+      "Require the program to exit with N in every run; repeatable (default: 0 without a fault; "
+      "after a fault, a status that reports an error is also accepted)");
+  line.AddOption(
+      "--check", takes::kCommand, options.check,
+      "Shell command that checks each run of the program, and exits with 0 if it passes; the run's "
+      "files are in $CMAPSIM_OUTPUT, $CMAPSIM_KEYS and $CMAPSIM_TRACE");
   line.AddRepeatable("--ignore", "RE", options.ignored,
-                     "For programs: do not compare output lines that match; repeatable");
+                     "Ignore lines that match RE when comparing the program's output; repeatable");
 }
 
 ErrorOr<GivenExpectations> ReadExpectations(ExpectationOptions options) {

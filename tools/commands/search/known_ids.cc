@@ -21,7 +21,7 @@ std::string WhyFindingIdIsInvalid(const std::string& id) {
   std::string hint;
   for (size_t end = id.find('-'); end != id.npos && hint.empty(); end = id.find('-', end + 1))
     hint = NearestIdHint(std::string_view(id).substr(0, end), known);
-  return Quoted(id) + " does not begin with a kind of finding" +
+  return Quoted(id) + " does not start with a valid kind of finding" +
          (hint.empty() ? "; expected the name of a finding's directory" : hint);
 }
 
@@ -40,7 +40,7 @@ std::vector<std::string> UnmatchedIdNotes(const std::vector<std::string>& ids,
     const std::string hint = NearestIdHint(id, of_new);
     const bool names_function = id.starts_with("crash-") && id.find("-in-") != id.npos;
     if (names_function || !hint.empty())
-      notes.push_back("no finding of this search has the known id " + id + hint);
+      notes.push_back("the known id " + id + " matches no finding of this search" + hint);
   }
   return notes;
 }

@@ -155,12 +155,14 @@ void Relocation::CollectPlansToWrite(Record& merged) {
 
 void Relocation::WritePlans() const {
   for (const std::string& path : missing_) {
-    Inform("cmapsim: note: a plan or its command names " + path +
-           ", which is not here or has another content");
+    Inform("cmapsim: note: a plan or its command refers to " + path +
+           ", which is missing or different on this machine");
   }
   for (const auto& [path, text] : kept_) {
     if (auto written = WriteFindingFile(path, text); !written)
-      return Inform("cmapsim: note: the plans are only in the report: " + written.error());
+      return Inform(
+          "cmapsim: note: the plans could not be extracted, and are only in the report: " +
+          written.error());
   }
 }
 

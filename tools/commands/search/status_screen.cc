@@ -55,7 +55,7 @@ std::vector<StatusRow> StatusRows(const SearchStatus& status, double seconds) {
   if (status.total > 0) runs += " of " + std::to_string(status.total);
   if (seconds > 0) {
     runs += ", " + std::to_string(std::llround(static_cast<double>(status.runs) / seconds)) +
-            " a second";
+            " per second";
   }
   const std::string left = TimeLeft(status, seconds);
   if (!left.empty()) runs += ", " + left + " left";

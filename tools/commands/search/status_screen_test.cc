@@ -23,7 +23,7 @@ TEST(StatusRows, SayHowLongASweepTakes) {
       .findings = {{FindingKind::kCrash, 1}, {FindingKind::kWrongAnswer, 2}},
       .last_new = 212};
   EXPECT_EQ(TextOf(status, 10),
-            "runs: 300 of 1500, 30 a second, 40 s left\n"
+            "runs: 300 of 1500, 30 per second, 40 s left\n"
             "reached: 299 faults injected\n"
             "findings: 3: 1 crash, 2 wrong answer\n"
             "last new: in run 212\n");
@@ -31,7 +31,7 @@ TEST(StatusRows, SayHowLongASweepTakes) {
 
 TEST(StatusRows, ShowTheTimeLeftOfASearchThatEndsByTime) {
   EXPECT_EQ(TextOf({.runs = 50, .for_ns = 600 * kSecond, .reached = "nothing"}, 5),
-            "runs: 50, 10 a second, 10 min left\nreached: nothing\nfindings: 0\n");
+            "runs: 50, 10 per second, 10 min left\nreached: nothing\nfindings: 0\n");
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ for seed in abc -1 18446744073709551616 1.5 ''; do refuses check "--seed=$seed";
 for cases in 0 -1 many; do refuses check "--cases=$cases"; done
 refuses check --clause='no.such.*'
 refuses check --clause='cmap_[get'
-says '--clause=cmap_[get: bad glob at column 6: no "]" closes the set'
+says '--clause=cmap_[get: bad glob at column 6: missing "]"'
 refuses check --output="$work/no/such/directory/file"
 says 'No such file or directory'
 refuses check --output="$work"
@@ -70,7 +70,7 @@ refuses check --library="$work/text.so"
 says 'is not an ELF file'
 printf '\x7fELF' >"$work/short.so"
 refuses check --library="$work/short.so"
-says 'cut off'
+says 'truncated'
 elf() { # CLASS TYPE MACHINE, as octal escapes
   printf "\x7fELF%b\001\001\000\000\000\000\000\000\000\000\000%b\000%b\000" "$1" "$2" "$3"
   head -c 100 /dev/zero
@@ -80,7 +80,7 @@ refuses check --library="$work/i386.so"
 says '32-bit'
 elf '\002' '\003' '\267' >"$work/arm.so"
 refuses check --library="$work/arm.so"
-says 'another machine'
+says 'another architecture'
 elf '\002' '\002' '\076' >"$work/program.so"
 refuses check --library="$work/program.so"
 says 'not a shared library'
@@ -90,9 +90,9 @@ says empty.so
 
 test_case 'values that are empty, unknown or out of range'
 refuses check --clause= --service=sim
-says '--clause: there is no value after =; expected GLOB'
+says '--clause: missing value after =; expected GLOB'
 refuses run --plan= -- true
-says '--plan: there is no value after ='
+says '--plan: missing value after ='
 refuses check --service=corosyn
 says '--service: "corosyn" is unknown; did you mean "corosync"?'
 refuses check --cases=-5
@@ -118,7 +118,7 @@ says '--real-time needs --corosync or '
 refuses shrink --corosync-library-dir=/usr "$plan"
 refuses help run --cluster
 refuses check --json="$work/result" --junit="$work/result"
-says 'name one file'
+says 'name the same file'
 call 125 check --service=sim --real-time --bisect --junit="$work/refused.xml"
 grep -q -- --real-time "$work/refused.xml" || fail "$last" 'the JUnit file does not have the reason'
 
@@ -246,10 +246,10 @@ refuses shrink --clause='cmap_[' "$work/get.yaml"
 says '--clause=cmap_[: bad glob at column 6:'
 call 0 shrink "$work/get.yaml"
 prints_just ''
-says 'shows nothing bad on libcmap, simulated, shm'
+says 'has no finding on libcmap, simulated, shm'
 call 1 shrink --library="$wrong/crashes.so" "$plans/scenarios/backlog.yaml"
-says 'it shows: ends as crash'
-says 'it still shows: ends as crash'
+says 'the plan reproduces: ends as crash'
+says 'the shrunk plan reproduces: ends as crash'
 says ' = crash'
 printf '%s\n' "$out" >"$work/small.yaml"
 # This library crashes at the fifth callback.
@@ -288,7 +288,7 @@ ends_with 'no difference in 5 cases; * clauses need more for evidence'
 prints 'libcmap, simulated, shm: without evidence: '
 prints ' more (-v)'
 call 0 check --service=sim --transport=shm --cases=5 -v --corosync=/bin/false
-prints 'live: skipped: the daemon of --corosync was not run'
+prints 'live: skipped: the daemon given by --corosync was not run'
 [[ $out != *' more (-v)'* ]] || fail "$last" 'not all clauses are named'
 
 unset TEST_UNDECLARED_OUTPUTS_DIR
@@ -347,7 +347,7 @@ call 0 compare old.json other-seed.json
 prints 'seed: 1, now 2'
 ends_with '0 newly failing, 0 fixed, *'
 call 0 report --format=json --findings=plans old.json
-says 'note: --findings has no effect without the results of shards'
+says 'note: --findings has no effect without sharded results'
 call 1 compare old.json new.json
 prints '    cmap_initialize.handle_identifies ['
 head -c 3000 old.json >cut.json

@@ -25,7 +25,7 @@ test_case 'a finite plan is no livelock and no crash'
   steps 300 'op: set, key: t.a, value: uint32:&}\n- {op: dispatch, mode: ALL'
 } >events.yaml
 ends_on 2 '= limit trace' replay events.yaml
-ends_on 2 'its run ended early, as limit trace' shrink --seconds=0 --clause='cmap_dispatch.all' events.yaml
+ends_on 2 'the run ended early with limit trace' shrink --seconds=0 --clause='cmap_dispatch.all' events.yaml
 { begin && steps 600 'op: initialize, connection: &'; } >connections.yaml
 (ulimit -v 8388608 && ends_on 2 '= limit memory' replay connections.yaml && finish) || failures=$((failures + 1))
 

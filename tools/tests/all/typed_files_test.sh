@@ -29,35 +29,35 @@ for text in "${clean/true/Yes}" "${clean/90m/1.5h}" "${clean/90m/1h 30min}" "$cl
 done
 plan "$clean" && tr '\n' '\r' <p >q && mv q p && same
 # shellcheck disable=SC2016 # Markdown's, not the shell's
-printf '```yaml\r\ncmapsim: 1\r\n%b\r\n```\r\n' "$clean" >p && matches 2 'p:1:1: *code fence of Markdown' replay p
+printf '```yaml\r\ncmapsim: 1\r\n%b\r\n```\r\n' "$clean" >p && matches 2 'p:1:1: *Markdown code fence' replay p
 for encoding in UTF-8 UTF-16LE UTF-16BE; do
   printf '\xef\xbb\xbfcmapsim: 1\n%b\n' "$clean" | sed 's/$/\r/' | iconv -f UTF-8 -t $encoding >p && same
 done
 
 refused() { plan "$1" && matches 2 "p:$2" replay p; }
 refused 'added_keys:\n- {key: t.a, value: uint8:1}\n- {key: t.a, value: uint8:2}' '4:3: the key "t.a" stands here and in line 3'
-refused 'steps:\n- {op: get, key: K\xf6ln}' '3:18: *xf6, which is not UTF-8; save the file as UTF-8'
-refused 'steps:\n- {op: get, key: “t.a”}' '3:18: a curly quote'
-refused 'steps:\n- {op: get, key: t.a\xc2\xa0}' '3:18: a no-break space*after this text'
+refused 'steps:\n- {op: get, key: K\xf6ln}' '3:18: *xf6, which is not valid UTF-8; save the file as UTF-8'
+refused 'steps:\n- {op: get, key: “t.a”}' '3:18: curly quote'
+refused 'steps:\n- {op: get, key: t.a\xc2\xa0}' '3:18: a no-break space*after this string'
 refused 'seed:\xc2\xa07\nsteps: []' '2:6: a no-break space'
-refused 'steps:\n\t- {op: initialize}' '3:1: a tab before the text'
+refused 'steps:\n\t- {op: initialize}' '3:1: tab in the indentation'
 refused 'steps:\n- op: get\n  key:\n  buffer: 4' '4:3: there is nothing after the field "key"'
 refused 'steps:\n- {op:get, key: a}' '3:4: *expected "op: get"'
 refused 'steps:\n- {op: GET, key: a}' '3:8: *did you mean "get"?'
 refused 'steps:\n- {op: sleep, duration: 3000}' '3:25: "3000" has no unit*3000ms'
-refused 'added_keys:\n  totem.token (u32) = 3000\n  a.b (str) = c' '3:3: a line of corosync-cmapctl*{key: totem.token, value: uint32:3000}'
-refused 'added_keys:\ntotem {\n\tversion: 2\n}' '3:1: a section of corosync.conf'
-refused 'steps:\n- {op: set, key: a, value: string:"a, b"}' '3:28: YAML ends this value within its text*string:"a\x2c\x20b"'
+refused 'added_keys:\n  totem.token (u32) = 3000\n  a.b (str) = c' '3:3: this looks like corosync-cmapctl output*{key: totem.token, value: uint32:3000}'
+refused 'added_keys:\ntotem {\n\tversion: 2\n}' '3:1: this looks like corosync.conf'
+refused 'steps:\n- {op: set, key: a, value: string:"a, b"}' '3:28: this value contains YAML punctuation*string:"a\x2c\x20b"'
 value() { refused "steps:\n- op: set\n  key: a\n  value: $1" "5:10: *$2"; }
-value 'uint32: 3000' 'a blank after the colon*expected uint32:3000'
+value 'uint32: 3000' 'space after the colon*expected uint32:3000'
 value 'uint8:256' 'from 0 to 255'
 value 'int16:-32769' 'from -32768 to 32767'
 value 'uint32:0x10' 'expected uint32:16'
 value 'u32:7' 'expected uint32:7'
-value 'string:my node' 'lacks straight double quotes*string:"my\x20node"'
+value 'string:my node' 'is not enclosed in straight double quotes*string:"my\x20node"'
 value 'float:1.5' 'expected float:0x3fc00000'
 value 'bool:1' 'unknown type "bool"'
-value '3000' 'is no type with a payload'
+value '3000' 'is not of the form TYPE:VALUE'
 
 test_case 'expectations'
 expectations() { # HEAD ENTRY
@@ -76,7 +76,7 @@ expectations 'version: latest' "$entry" && matches 2 'e:2:10: "latest" is not on
 expectations '' "${entry//\"/}" && matches 2 'e:6:11: a comma splits an outcome' "${shrink[@]}"
 expectations '' "${entry/reason/raeson}" && matches 2 'e:7:3: unknown field "raeson"; did you mean "reason"?' "${shrink[@]}"
 printf 'output:\n- ok\n- "(a"\n' >e && matches 2 'e:3:3: "(a": *regular expression' sweep --expectations=e -- true
-printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a blank before =' sweep --expectations=e -- true
+printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a space before =' sweep --expectations=e -- true
 
 test_case 'a corosync.conf that corosync itself cannot read gets one note'
 if [[ -x $TEST_SRCDIR/system/sbin/corosync ]]; then
@@ -97,7 +97,7 @@ fi
 
 test_case 'results'
 iconv -t UTF-16 "$stored/result.json" >r && matches 0 '<!doctype html' report r
-{ echo 'Building ...' && cat "$stored/result.json"; } >r && matches 2 'r:1: is no JSON: "Building ..."' report r
+{ echo 'Building ...' && cat "$stored/result.json"; } >r && matches 2 'r:1: invalid JSON: syntax error in "Building ..."' report r
 matches 2 'nothing was compared' compare "$stored/program-result.json" "$stored/result.json"
 
 test_case "a corpus with Windows's line ends is read, and stays as it is"

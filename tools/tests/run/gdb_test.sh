@@ -16,18 +16,18 @@ commands() {
 test_case 'without gdb'
 
 CMAPSIM_GDB=no-gdb run 2 --gdb -- $client totem.cluster_name
-[[ $err == 'cmapsim: --gdb: no-gdb is not found; install the package gdb' ]] || fail "$last" "$err"
+[[ $err == 'cmapsim: --gdb: no-gdb was not found; install the package gdb' ]] || fail "$last" "$err"
 run 2 --gdb=soon -- true
-says '"soon" is invalid; expected one of crash, fault, end'
+says '"soon" is invalid; expected crash, fault, end'
 commands bt
 run 2 --gdb=crash -- $client totem.cluster_name
 says 'the program does not crash'
 run 2 --gdb=-5s -- true
-says 'the run begins after that time'
+says 'that time is before the start of the run'
 run 0 --gdb=1.5ms -- $client totem.cluster_name
 says '0.001500 s: debugged'
 run 2 --gdb=5s,process=other -- $client totem.cluster_name
-says 'no such process runs then; there are debugged ('
+says 'no such process is running at that point; running processes: debugged ('
 
 # A filter that refuses ptrace(2), as that of some containers.
 refusing='import ctypes, os, struct, sys
@@ -38,7 +38,7 @@ prctl(38, 1, 0, 0, 0)
 prctl(22, 2, struct.pack("HP", 4, ctypes.addressof(code)), 0, 0)
 os.execv(sys.argv[1], sys.argv[1:])'
 ends 2 python3 -c "$refusing" "$cmapsim" run --gdb -- $client missing
-[[ $err == 'cmapsim: --gdb: this machine refuses ptrace ('* && $err != *$'\n'* ]] || fail "$last" "$err"
+[[ $err == 'cmapsim: --gdb: ptrace is not permitted on this machine ('* && $err != *$'\n'* ]] || fail "$last" "$err"
 ends 1 python3 -c "$refusing" "$cmapsim" run -- sh -c "$client missing"
 says "in Width at $(at 'crashes here')"
 
@@ -58,7 +58,7 @@ for script in 'missing probe' "totem.cluster_name probe; exec $client missing" '
   prints 'Width (text=0x0)'
 done
 run 1 --core="$work/none" -- $client totem.cluster_name probe-exit
-says 'no process has crashed'
+says 'no process crashed'
 [[ ! -e $work/none ]] || fail "$last" 'a signal that is handled has left a core'
 
 test_case 'a client'

@@ -32,7 +32,7 @@ prints 'totem.version (u32) = 2'
 test_case "the command's status"
 call 7 serve -- sh -c 'exit 7'
 call 143 serve -- sh -c 'kill -TERM $$'
-says "sh was ended by SIGTERM"
+says "sh was killed by SIGTERM"
 call 2 serve -- /no/such/program
 says "/no/such/program"
 
@@ -47,7 +47,7 @@ os.kill(service, signal.SIGSEGV)
 while os.path.exists(os.environ["CMAPSIM_CONTROL"]): time.sleep(0.01)
 sys.exit(1)'
 call 2 serve -- python3 -IS -c "$crashes"
-says 'internal error: the simulated service has crashed'
+says 'internal error: the simulated service crashed'
 
 test_case 'a plan'
 call 0 serve --plan=fixtures/plans/serve/others-and-faults.yaml -- sh -c \
@@ -60,7 +60,7 @@ says "note: step 2, service, was never reached"
 [[ $err != *'step 0'* && $err != *'fault 0'* ]] || fail "$last" 'a note on what has happened' "$err"
 says "fault 1, service.connection.close, never injected"
 call 2 serve --plan=fixtures/plans/run/poll-interrupted.yaml -- true
-says "is a fault of a client's host"
+says 'is a host fault'
 
 test_case 'the control socket'
 # shellcheck disable=SC2016 # the inner shell expands it
@@ -111,7 +111,7 @@ says 'horizon` had no effect'
 [[ $err != *'step 1'* ]] || fail "$last" 'a note on what has happened' "$err"
 # A service that ends without an answer has refused nothing.
 # shellcheck disable=SC2016 # for perl
-expect 2 'has not answered' env -C "$work" perl -MIO::Socket::UNIX -e '
+expect 2 'did not answer' env -C "$work" perl -MIO::Socket::UNIX -e '
   my $control = IO::Socket::UNIX->new(Local => $ARGV[0], Listen => 1) or die;
   exec $ARGV[1], "serve", "--tell=dump", "--control=$ARGV[0]" if fork;
   $control->accept' mute "$cmapsim"
@@ -123,7 +123,7 @@ says 'the line is empty'
 test_case 'a control path that is too long for a socket is refused, and not cut'
 longest=$(printf 'c%.0s' {1..107})
 ends 2 env -C "$work" "$cmapsim" serve --control="$longest" -- "$cmapsim" serve --tell=dump --control="${longest}d"
-says 'the path has more than 107 bytes'
+says 'the path is longer than 107 bytes'
 ends 0 env -C "$work" "$cmapsim" serve --control="$longest" -- "$cmapsim" serve --tell=dump
 
 test_case 'without a command, and while another service has the name'

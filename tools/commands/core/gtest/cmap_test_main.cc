@@ -84,12 +84,13 @@ ErrorOr<void> ReadRapidCheckParameters(Session& session) {
     } else if (name == "max_success" && number > 0U && number <= uint64_t{kMostRuns}) {
       session.cases = static_cast<int64_t>(*number);
     } else if (name == "seed" || name == "max_success") {
-      return Error(fmt::format(
-          "RC_PARAMS: {}: expected a whole number, as in seed=7 max_success=100, and 1 to {} cases",
-          word, kMostRuns));
+      return Error(
+          fmt::format("RC_PARAMS: {}: expected an integer, as in seed=7 max_success=100; "
+                      "max_success must be from 1 to {}",
+                      word, kMostRuns));
     } else {
       Inform("cmap_test: note: RC_PARAMS: " + word +
-             " has no effect; only seed and max_success have one");
+             " has no effect; only seed and max_success are supported");
     }
   }
   return {};
@@ -114,7 +115,7 @@ std::string SuiteOf(const PlannedTarget& target) {
 std::vector<PlannedTarget> WithSuiteNamedByFilter(std::vector<PlannedTarget> targets) {
   for (const bool live : {false, true}) {
     for (const Transport transport : {Transport::kShm, Transport::kSocket}) {
-      PlannedTarget other = {"", {}, "the options leave this target out"};
+      PlannedTarget other = {"", {}, "this target is excluded by the options"};
       other.runner.generate = {.transport = transport, .live = live};
       if (GTEST_FLAG_GET(filter).starts_with(SuiteOf(other) + ".") &&
           std::ranges::count(targets, SuiteOf(other), &SuiteOf) == 0)
@@ -192,7 +193,7 @@ class TargetTests {
     auto opened = TargetChecker::Open(options);
     if (!opened) return opened;
     if (std::ranges::count(opened->info().lacking_functions, "cmap_initialize") > 0)
-      return Error("the target lacks cmap_initialize, which nearly each case needs");
+      return Error("the target has no cmap_initialize, which almost every case needs");
     for (const SearchJob& job : ChooseJobs(AllProperties(), opened->options(), opened->info()).jobs)
       shares_[job.property] = job.cases;
     return opened;
@@ -250,7 +251,7 @@ class TargetTests {
     if (!report.unprepared.empty())
       return {TestEnd::kNotJudged, "not prepared: " + report.unprepared};
     bool has_judged = has_judged_plan_;
-    std::string why_not = "it has no case for this target";
+    std::string why_not = "the test has no case for this target";
     std::string departures;
     std::set<std::string_view> reasons;
     for (const Result& result : report.results) {
@@ -270,7 +271,7 @@ class TargetTests {
   [[nodiscard]] std::string FailureText(const TargetReport& report) const {
     const CheckCause& cause = report.causes.at(0);
     const Failure& failure = cause.failure;
-    const std::string text = fmt::format("{}\nbreaks {}, seen at seed {}\n{}",
+    const std::string text = fmt::format("{}\nviolates {}, found with seed {}\n{}",
                                          failure.headline.empty() ? cause.detail : failure.headline,
                                          cause.clause, report.seed, failure.Text(""));
     if (cause.plan.empty()) return text;
@@ -279,7 +280,7 @@ class TargetTests {
     if (const size_t at = outputs.empty() ? replay.npos : replay.find(outputs + "/");
         at != replay.npos) {
       replay.erase(at, outputs.size() + 1);
-      replay += "\nBazel keeps that file in test.outputs, beside the log of this test.";
+      replay += "\nBazel saves that file in test.outputs, next to the test log.";
     }
     return text + "replay: " + replay;
   }
@@ -363,7 +364,7 @@ int StatusOfTests(const Session& session, bool all_passed) {
   if (session.reasons.contains(TestEnd::kFailed)) return kFinding;
   if (session.reasons.contains(TestEnd::kNotJudged))
     return FailWith(session.reasons.at(TestEnd::kNotJudged));
-  if (!all_passed) return FailWith("an internal error has ended a test");
+  if (!all_passed) return FailWith("a test failed with an internal error");
   if (session.reasons.contains(TestEnd::kPassed)) return kConforms;
   const std::optional<std::string> why_idle = WhyFilterJudgesNothing(session);
   return why_idle ? FailWith(*why_idle) : kConforms;
@@ -371,7 +372,7 @@ int StatusOfTests(const Session& session, bool all_passed) {
 
 // `arguments` are those that GoogleTest has left.
 int RunTests(const std::vector<std::string>& arguments) {
-  CommandLine line("cmapsim's conformance suite, as tests of GoogleTest", "cmap_test");
+  CommandLine line("Run cmapsim's conformance suite with GoogleTest", "cmap_test");
   CheckTargetOptions options;
   AddCheckTargetOptions(line, options);
   DeclareTargetRules(line);

@@ -56,7 +56,7 @@ std::string NearestPathHint(const std::string& path) {
     } else if (const auto near = NearestOf(name.string(), NamesInDirectory(root / found))) {
       found /= *near;
     } else {
-      return unchanged.empty() ? "" : "; the nearest path that exists is " + unchanged.string();
+      return unchanged.empty() ? "" : "; the path exists only up to " + unchanged.string();
     }
   }
   return found == unchanged ? "" : DidYouMean(found);

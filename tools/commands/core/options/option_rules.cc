@@ -6,13 +6,14 @@ namespace cmapsim {
 inline namespace tools {
 
 void DeclareTargetRules(CommandLine& line) {
-  line.Excludes({"--driver"}, {"--library"}, "a driver names its library itself");
+  line.Excludes({"--driver"}, {"--library"}, "a driver loads its own library");
   line.Excludes({"--service-command"},
                 {"--service=sim", "--service=corosync", "--service=served", "--corosync"},
-                "the command is the service");
+                "the command already specifies the service");
   line.Excludes({"--corosync", "--corosync-library-dir"}, {"--service=served"},
-                "that is cmapsim's own service");
-  line.Excludes({"--real-time"}, {"--service=sim"}, "the simulated service has a virtual clock");
+                "cmapsim's own service is used instead of corosync");
+  line.Excludes({"--real-time"}, {"--service=sim"},
+                "the simulated service always uses a virtual clock");
 }
 
 namespace {
@@ -22,9 +23,9 @@ void DeclarePlanRules(CommandLine& line) {
   DeclareTargetRules(line);
   line.Needs({"--real-time"},
              {"--corosync", "--service=corosync", "--service=served", "--service-command"},
-             "the simulated service has a virtual clock");
+             "the simulated service always uses a virtual clock");
   line.Excludes({"--corosync"}, {"--service=sim"},
-                "the daemon is not run; only a library in its directory is used")
+                "the daemon is not run; only the library of that build is used")
       .OnlyNote();
 }
 
@@ -40,7 +41,7 @@ void DeclareCheckRules(CommandLine& line) {
   DeclareTargetRules(line);
   line.OnlyFor(kCheckInTest);
   line.Excludes({"--findings", "--json", "--junit", "--shard"}, {kInBazelTest},
-                "Bazel chooses the shard, and where the results go");
+                "Bazel chooses the shard and the location of the results");
 }
 
 void DeclareFuzzRules(CommandLine& line) {
@@ -50,20 +51,23 @@ void DeclareFuzzRules(CommandLine& line) {
 
 void DeclareReplayRules(CommandLine& line) {
   line.Excludes({"--library", "--driver", "--corosync-library-dir"}, {kWithProgram},
-                "a program has its own libraries");
+                "a program loads its own libraries");
   line.Excludes({"--service", "--service-command"}, {kWithProgram},
-                "only --corosync and --config choose the service of a program");
-  line.Excludes({"--real-time"}, {kWithProgram}, "`cmapsim run` has it for programs");
-  line.Needs({"--core"}, {kWithProgram}, "a library has no process of its own; --gdb shows it");
-  line.Needs({"--config"}, {kWithProgram}, "the steps of a plan need corosync's initial keys");
+                "use --corosync and --config to choose the service for a program");
+  line.Excludes({"--real-time"}, {kWithProgram}, "use `cmapsim run --real-time` instead");
+  line.Needs({"--core"}, {kWithProgram}, "core files are not supported for a library; use --gdb");
+  line.Needs({"--config"}, {kWithProgram},
+             "the client steps of a plan need corosync's default initial keys");
   DeclareConfigRule(line);
   line.Excludes({"--gdb"}, {"--driver", "--real-time"},
-                "gdb stops a library in virtual time, or the plan's C program after --");
+                "gdb can only debug a library in virtual time; to debug the plan's C program, pass "
+                "it after --");
   DeclarePlanRules(line);
 }
 
 void DeclareReportRules(CommandLine& line) {
-  line.Needs({"--findings"}, {kResultsOfShards}, "only their plans are written").OnlyNote();
+  line.Needs({"--findings"}, {kResultsOfShards}, "plans are extracted only when shards are merged")
+      .OnlyNote();
 }
 
 void DeclareRunRules(CommandLine& line) {
@@ -71,18 +75,19 @@ void DeclareRunRules(CommandLine& line) {
   DeclareConfigRule(line);
   line.Excludes({"--gdb"}, {kWithTestProgram},
                 "use CMAPSIM_NO_FORK=1 gdb -ex 'handle SIGSYS noprint' --args PROGRAM");
-  line.Excludes({"--plan", "--seed", "--trace", "--dump-keys", "--real-time", "--until",
-                 "--world-log", "--same-as", "--core"},
-                {kWithTestProgram},
-                "it is for a single run; call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
+  line.Excludes(
+      {"--plan", "--seed", "--trace", "--dump-keys", "--real-time", "--until", "--world-log",
+       "--same-as", "--core"},
+      {kWithTestProgram},
+      "each test runs in a separate world; call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
   line.Excludes({"--call-limit", "--cpu-limit", "--real-limit", "--output-limit", "--strict"},
-                {kWithTestProgram}, "it is for a single run")
+                {kWithTestProgram}, "each test runs in a separate world")
       .OnlyNote();
 }
 
 void DeclareServeRules(CommandLine& line) {
   line.Excludes({"--plan", "--transport", "--name", "command"}, {"--tell"},
-                "that only sends lines to a service that runs already");
+                "--tell only sends lines to a service that is already running");
 }
 
 void DeclareShrinkRules(CommandLine& line) {
@@ -92,13 +97,15 @@ void DeclareShrinkRules(CommandLine& line) {
 
 void DeclareSweepRules(CommandLine& line) {
   line.OnlyFor(kSweepPlans);
-  line.Excludes({"--scenario"}, {"file"}, "it chooses among the conformance scenarios");
+  line.Excludes({"--scenario"}, {"file"},
+                "the option selects from the built-in conformance scenarios");
   line.OnlyFor(kSweepProgram);
-  line.Excludes({"--transport=both"}, {kWithProgram},
-                "a program is swept over one transport; sweep it with shm, and then with socket");
+  line.Excludes(
+      {"--transport=both"}, {kWithProgram},
+      "a sweep of a program uses one transport; run one sweep with shm and another with socket");
   DeclareConfigRule(line);
   line.Excludes({"--unfair", "--every-point"}, {kOnlyEarlierFaults},
-                "the earlier findings name the faults and their points")
+                "the saved findings determine which faults are injected, and where")
       .OnlyNote();
 }
 

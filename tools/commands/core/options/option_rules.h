@@ -12,10 +12,11 @@ namespace cmapsim {
 inline namespace tools {
 
 // Facts for CommandLine::CheckRules.
-inline constexpr std::string_view kInBazelTest = "a test of Bazel";
-inline constexpr std::string_view kOnlyEarlierFaults = "a sweep of single faults from --again";
-inline constexpr std::string_view kResultsOfShards = "the results of shards";
-inline constexpr std::string_view kWithTestProgram = "a program that has tests with a world each";
+inline constexpr std::string_view kInBazelTest = "a Bazel test";
+inline constexpr std::string_view kOnlyEarlierFaults =
+    "a sweep that only repeats faults with --again";
+inline constexpr std::string_view kResultsOfShards = "sharded results";
+inline constexpr std::string_view kWithTestProgram = "a cmapsim test program";
 
 void DeclareCheckRules(CommandLine& line);
 void DeclareFuzzRules(CommandLine& line);

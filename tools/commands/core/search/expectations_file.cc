@@ -11,11 +11,11 @@ inline namespace tools {
 void WarnOfExcusedCrashes(const Expectations& expectations, const std::string& path) {
   for (const Expectation& entry : expectations.list()) {
     if (!entry.ExcusesEveryCrash()) continue;
-    Inform(fmt::format(
-        "cmapsim: warning: {}:{}: this entry names no fault and no situation, so it hides every "
-        "crash that breaks {}; mend the crash, or remove the entry and use --update-expectations "
-        "if only a fault causes it",
-        path, entry.line, entry.clause));
+    Inform(
+        fmt::format("cmapsim: warning: {}:{}: this entry specifies neither a fault nor a "
+                    "situation, so it hides every crash that violates {}; fix the crash or, if "
+                    "only a fault causes it, replace the entry by using --update-expectations",
+                    path, entry.line, entry.clause));
   }
 }
 

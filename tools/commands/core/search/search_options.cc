@@ -28,7 +28,7 @@ constexpr unsigned kSearches = kChecks | kSweeps | kFuzzers | kRunCluster;
 ErrorOr<void> ParseSeed(const std::string& text, std::optional<uint64_t>& seed) {
   seed = ParseNumber<uint64_t>(text);
   if (seed) return {};
-  return Error(Quoted(text) + " is not a number; expected one from 0 to 2^64 - 1");
+  return Error(Quoted(text) + " is not a valid seed; expected a number from 0 to 2^64 - 1");
 }
 
 ErrorOr<void> ParseShard(const std::string& text, Shard& shard) {
@@ -37,7 +37,7 @@ ErrorOr<void> ParseShard(const std::string& text, Shard& shard) {
   shard.index = ParseNumber<int32_t>(TakeTo(rest, "/")).value_or(0) - int64_t{1};
   shard.total = ParseNumber<int32_t>(rest).value_or(0);
   if (shard.index >= 0 && shard.index < shard.total && shard.total <= kMostShards) return {};
-  return Error(Quoted(text) + " is not a shard; expected INDEX/COUNT, such as 2/4");
+  return Error(Quoted(text) + " is not a valid shard; expected INDEX/COUNT, such as 2/4");
 }
 
 ErrorOr<void> ParseTime(const std::string& text, Nanos& duration) {
@@ -56,74 +56,82 @@ struct OptionRow {
 constexpr OptionRow kOptionRows[] = {
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--corosync", takes::kBuild, o.builds.corosync,
-                      "A build of corosync: a program or a directory (default: the machine's)");
+       line.AddOption(
+           "--corosync", takes::kBuild, o.builds.corosync,
+           "Path of a corosync daemon or build directory (default: the installed corosync)");
      }},
     {kClusterSearches | kRunCluster | kShrinkCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--other", takes::kBuild, o.builds.other,
-                      "A second build, for nodes with `build: other`");
-       line.AddOption("--other-library-dir", takes::kLibraryDirectory, o.builds.other_libraries,
-                      "Directory with the libraries of those nodes (default: the system's)");
+                      "Second corosync build, for nodes with `build: other`");
+       line.AddOption(
+           "--other-library-dir", takes::kLibraryDirectory, o.builds.other_libraries,
+           "Library directory for nodes with `build: other` (default: the system libraries)");
      }},
     {kCheckClusters | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--reference", takes::kBuild, o.reference,
                       line.forms().all() == kRunCluster
-                          ? "Make all --runs on this build too, and say whether the two differ"
-                          : "A finding of a generated plan counts only if this build has it less "
-                            "often (default: the daemon of --baseline, or the machine's)");
+                          ? "Repeat all --runs on this reference build, and report whether the two "
+                            "builds differ"
+                          : "Reference build; a finding in a generated plan counts only if it is "
+                            "less frequent in this build (default: the daemon of --baseline, or "
+                            "the installed one)");
      }},
     // `check` and `shrink` are missing here, because they already have this option for libraries.
     {kSweepCluster | kFuzzClusters | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption(
-           "--corosync-library-dir", takes::kLibraryDirectory, o.builds.libraries,
-           "Directory with a build of libknet or libqb for the nodes (default: the system's)");
+       line.AddOption("--corosync-library-dir", takes::kLibraryDirectory, o.builds.libraries,
+                      "Directory with the libknet or libqb that the nodes use (default: the system "
+                      "libraries)");
      }},
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddFlag("--real-time", o.builds.real_time,
-                    "Run the plan without the simulator: with real processes in namespaces, on the "
-                    "real network stack and clock. --runs then makes all runs, and counts");
+                    "Run the plan without the simulator, in namespaces with the real network stack "
+                    "and clock; with --runs, perform all runs and count the findings");
      }},
     {kChecks | kClusterSearches | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--clause", "GLOB", o.clause,
-                      "Only clauses and findings whose id matches count; for libraries, A:B "
-                      "selects both and A-B leaves B out (default: *)");
+                      "Report only clauses and findings whose id matches GLOB; for a library, A:B "
+                      "selects both A and B, and A-B excludes B (default: *)");
      }},
     {kChecks | kFuzzers | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddParsed(
            "--seed", "N", [&o](const std::string& text) { return ParseSeed(text, o.seed); },
            [&o] { return o.seed ? std::to_string(*o.seed) : ""; },
-           "Seed of the random numbers (default: 1; for `cluster` the plan's)");
+           line.forms().all() == kRunCluster ? "Random seed (default: the seed in the plan)"
+                                             : "Random seed (default: 1)");
      }},
     {kChecks,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--cases", "N", o.runs,
-                      "Cases for each target (default: 10000 simulated, 750 live, and up to a "
-                      "fifth more where evidence is missing; 500 clusters, or 220 without udpu)")
+                      "Number of test cases per target (default: 10000 simulated and 750 live, "
+                      "plus up to 20% if evidence is missing); with --cluster, number of plans "
+                      "(default: 500, or 220 without udpu)")
            .InRange(1, kMostRuns);
      }},
     {kFuzzers,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--runs", "N", o.runs,
-                      "Runs of all shards together (default: as many as --for allows, which is 1m)")
+                      "Total number of runs, over all shards (default: run until --for expires, or "
+                      "for 1 minute)")
            .InRange(0, kMostRuns);
      }},
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--runs", "N", o.runs,
-                      "Run this many times until something is found; after the first run the "
-                      "moment of the steps, the DC and the random numbers vary. In a table: the "
-                      "runs of each row that may race (default: 100 more in all)")
+       line.AddOption(
+               "--runs", "N", o.runs,
+               "Run the plan up to N times, until there is a finding; later runs vary the timing "
+               "of the steps, the DC and the random numbers. For a failure table: number of runs "
+               "for each row that may have a race (default: 100 extra runs in total)")
            .InRange(1, kMostRuns);
      }},
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--jobs", "N", o.limits.jobs, "Runs at a time (default: 2)")
+       line.AddOption("--jobs", "N", o.limits.jobs, "Number of parallel runs (default: 2)")
            .InRange(1, 256)
            .OmitFromRerunCommand();
      }},
@@ -133,7 +141,7 @@ constexpr OptionRow kOptionRows[] = {
        line.AddParsed(
            "--for", "DURATION", [&](const std::string& text) { return ParseTime(text, duration); },
            [&] { return duration == 0 ? "" : FormatDuration(duration); },
-           "How long to search, in real time, before shrinking");
+           "Stop searching after this much real time, not counting shrinking");
      }},
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {
@@ -141,12 +149,12 @@ constexpr OptionRow kOptionRows[] = {
        line.AddParsed(
            "--shard", "N/M", [&](const std::string& text) { return ParseShard(text, shard); },
            [&] { return fmt::format("{}/{}", shard.index + 1, shard.total); },
-           "Only this shard of the search, such as 2/4; `cmapsim report` merges their JSON");
+           "Run only shard N of M, such as 2/4; `cmapsim report` merges the JSON results");
      }},
     {kClusterSearches,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--shrink-runs", "N", o.shrink_runs,
-                      "Runs to shrink each finding (default: 40)")
+                      "Maximum number of runs for shrinking each finding (default: 40)")
            .InRange(0, 100'000)
            .OmitFromRerunCommand();
      }},
@@ -160,10 +168,10 @@ constexpr OptionRow kOptionRows[] = {
        line.AddChoice("--format", {"text", "json", "junit"}, o.format,
                       "Format of the results (default: text)")
            .OmitFromRerunCommand();
-       line.AddOption("--json", takes::kFile, o.json, "Also write the results there, as JSON")
+       line.AddOption("--json", takes::kFile, o.json, "Also write the results to FILE as JSON")
            .OmitFromRerunCommand();
        line.AddOption("--junit", takes::kFile, o.junit,
-                      "Also write the results there, as JUnit XML")
+                      "Also write the results to FILE as JUnit XML")
            .OmitFromRerunCommand();
      }},
     {kChecks,
@@ -175,27 +183,28 @@ constexpr OptionRow kOptionRows[] = {
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--findings", takes::kDirectory, o.findings,
-                      "Directory for the findings (default: cmapsim-findings)")
+                      "Directory in which findings are saved (default: cmapsim-findings)")
            .OmitFromRerunCommand();
      }},
     {kSweeps | kFuzzers | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--output", takes::kDirectory, o.findings, "Another name of --findings")
+       line.AddOption("--output", takes::kDirectory, o.findings, "Alias for --findings")
            .OmitFromRerunCommand();
      }},
     {kCheckLibrary | kCheckClusters,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--baseline", {"OLD.json", OptionType::kPath, OptionType::kOnePath},
                       o.old_results,
-                      "Report what changed since these results (--format=json); only new failures "
-                      "then give status 1")
+                      "Compare with the JSON results of an earlier check, and exit with 1 only for "
+                      "new failures")
            .OmitFromRerunCommand();
      }},
     {kCheckLibrary | kClusterSearches | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddFlag("--bisect", "mended", o.bisect, "broken",
-                    "For `git bisect run`: exit with 125 instead of 2, and stop clusters at the "
-                    "first finding; --bisect=mended swaps 0 and 1, to find a fix")
+                    "For `git bisect run`: exit with 125 instead of 2, and stop a cluster search "
+                    "at its first finding; --bisect=mended swaps 0 and 1, to find the commit that "
+                    "fixed a defect")
            .OmitFromRerunCommand();
      }},
 };
@@ -238,7 +247,9 @@ ErrorOr<void> CheckSearchOptions(const SearchOptions& options, std::vector<std::
   if (overwrites(options.json, options.junit) ||
       (options.format != "json" && overwrites(options.json, options.output)) ||
       (options.format != "junit" && overwrites(options.junit, options.output))) {
-    return Error("two of --output, --json and --junit name one file; expected one for each format");
+    return Error(
+        "two of --output, --json and --junit name the same file; use a separate file for each "
+        "format");
   }
   // A sweep does not need the directory, because it prints the plans that it cannot write.
   const bool needs_directory = (options.line->form() & (kChecks | kClusterSearches)) != 0;

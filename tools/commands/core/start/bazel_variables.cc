@@ -37,7 +37,7 @@ ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
     const std::string text = TextOf(variable, name);
     const auto number = ParseNumber<Number>(text);
     if (!number && !text.empty() && error.empty()) {
-      error.append(name).append("=").append(text).append(": is no number that it can hold");
+      error.append(name).append("=").append(text).append(": not a number, or out of range");
     }
     return number;
   };
@@ -57,7 +57,7 @@ ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
   if (bazel.shard_total == 0) bazel.shard_total = 1;
   if (bazel.shard_index < 0 || bazel.shard_total < 0 || bazel.shard_index >= bazel.shard_total) {
     return Error("TEST_SHARD_INDEX=" + std::to_string(bazel.shard_index) +
-                 ": must be below TEST_TOTAL_SHARDS, which is " +
+                 ": must be less than TEST_TOTAL_SHARDS, which is " +
                  std::to_string(bazel.shard_total));
   }
   return bazel;
@@ -69,14 +69,15 @@ int RunTestProgram(const char* speaker, int (*run)(int, char**), int argc, char*
   try {
     return run(argc, argv);
   } catch (const std::exception& e) {
-    return FailWith(std::string("an internal error: ") + e.what());
+    return FailWith(std::string("internal error: ") + e.what());
   }
 }
 
 ErrorOr<BazelTest> BeginBazelTest() {
   auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
   if (bazel && !bazel->shard_status_file.empty() && !std::ofstream(bazel->shard_status_file)) {
-    return Error("TEST_SHARD_STATUS_FILE=" + bazel->shard_status_file + ": cannot be made");
+    return Error("TEST_SHARD_STATUS_FILE=" + bazel->shard_status_file +
+                 ": cannot create this file");
   }
   return bazel;
 }
@@ -101,7 +102,7 @@ void ApplyBazelSettings(const BazelTest& bazel, std::chrono::steady_clock::time_
 void NoteUnusedFilter(const BazelTest& bazel) {
   if (bazel.filter.empty()) return;
   Inform("cmapsim: note: --test_filter=" + bazel.filter +
-         " has no effect on this test; only cmap_conformance_test takes it");
+         " has no effect on this test; only cmap_conformance_test supports it");
 }
 
 void ReportMachineFailure(const BazelTest& bazel, const std::string& what) {

@@ -31,20 +31,20 @@ namespace {
 constexpr const char* kUses =
     "cmapsim: a deterministic simulator of corosync's CMAP service, and a conformance harness for\n"
     "libcmap, CMAP daemons and client programs\n\n"
-    "Its three main uses:\n"
-    "  cmap_test                       Test a libcmap with GoogleTest, also in bazel test\n"
+    "Main uses:\n"
+    "  cmap_test                       Test a libcmap with GoogleTest, directly or in Bazel\n"
     "  cmapsim check --corosync=BUILD  Check a build of corosync against its manual pages\n"
-    "  make CC=cmapsim-cc              Turn an unchanged client program into a fuzzer\n\n"
-    "The manual has a tutorial for each of them, and begins at\n";
+    "  make CC=cmapsim-cc              Turn an unmodified client program into a fuzzer\n\n"
+    "The manual has a tutorial for each use. Start at\n";
 
 constexpr const char* kFooter =
     "Exit status:\n"
-    "  0  the target conforms, or there is no finding\n"
-    "  1  a clause fails, a known departure is no longer seen, or there is a finding\n"
-    "  2  a usage error, a bad plan, a missing dependency, too little evidence, a flaky clause,\n"
-    "     or a problem with this machine\n"
-    "  125  instead of 2, with --bisect\n"
-    "  130  after an interrupt, once the partial results are written; SIGTERM ends it likewise\n\n"
+    "  0  success: the tested software conforms, or no defect was found\n"
+    "  1  a defect was found, or an expected failure did not occur\n"
+    "  2  a usage error, a bad plan, a missing dependency, a problem with this machine,\n"
+    "     or an inconclusive result (too little evidence, or a flaky failure)\n"
+    "  125  replaces 2 if --bisect is given\n"
+    "  130  interrupted by Ctrl-C; partial results are saved, as they are after SIGTERM\n\n"
     "Examples:\n"
     "  cmapsim check --service=sim --cases=300\n"
     "  cmapsim run -- corosync-cmapctl\n"
@@ -54,7 +54,7 @@ constexpr const char* kFooter =
 std::string LocationOfManual() {
   const std::string place = "share/doc/cmapsim/docs/README.md";
   const auto found = FindShippedFile("../../" + place);
-  if (!found) return place + " below the prefix of an installation,\nor docs/README.md in a clone";
+  if (!found) return place + " under the installation prefix,\nor docs/README.md in a clone";
   std::error_code error;
   return std::filesystem::canonical(*found, error).string();
 }
@@ -75,7 +75,7 @@ int RefuseCommand(const std::vector<Command>& commands, const std::string& word)
 }
 
 int RefuseWithHelpHint(const std::string& problem) {
-  return FailWith(problem + "\nRun cmapsim help, or cmapsim help COMMAND, for the options.");
+  return FailWith(problem + "\nRun `cmapsim help` or `cmapsim help COMMAND` for usage.");
 }
 
 // `commands` and `overview`, the help of the whole command, are complete when the line is parsed:
@@ -84,15 +84,17 @@ Command AddHelp(CommandLine& line, const std::vector<Command>& commands,
                 const std::string& overview) {
   auto word = std::make_shared<std::string>();
   CommandLine& help = line.AddSubcommand("help", "Print this help, or the help of a command");
-  help.AddOption("command", "COMMAND", *word, "Name of a command");
+  help.AddOption("command", "COMMAND", *word, "Command to describe");
   auto of_clusters = std::make_shared<bool>();
-  help.AddFlag("--cluster", *of_clusters, "The options that the command has with --cluster");
+  help.AddFlag("--cluster", *of_clusters,
+               "List the options that the command accepts with --cluster");
   return {&help, [&commands, &overview, word, of_clusters] {
             const Command* command = FindCommand(commands, *word);
             if (command == nullptr && !word->empty()) return RefuseCommand(commands, *word);
             if (*of_clusters && *word != "cluster" &&
                 (command == nullptr || command->line->forms().with_cluster == 0))
-              return FailWith("--cluster needs a command that has it, as in: help fuzz --cluster");
+              return FailWith(
+                  "--cluster needs a command that supports clusters, as in: help fuzz --cluster");
             const std::string text =
                 command == nullptr ? overview : command->line->help("cmapsim", *of_clusters);
             if (auto written = WriteText(text); !written) return FailWith(written.error());
@@ -153,10 +155,10 @@ int RunCommandLine(int argc, char** argv, AddCommandsFn add_commands) {
     return Main(argc, argv, add_commands);
   } catch (const std::exception& e) {
     return FailWith(std::string("internal error: ") + e.what() +
-                    "; this is a defect of cmapsim: report it with this command line");
+                    "; please report this bug in cmapsim, and include the command line");
   } catch (...) {
     return FailWith(
-        "internal error; this is a defect of cmapsim: report it with this command line");
+        "internal error; please report this bug in cmapsim, and include the command line");
   }
 }
 

@@ -27,9 +27,9 @@ constexpr int kLiveThreadsOfJob = 3;
 
 // Empty if the user has asked for no particular daemon.
 std::string DescribeRequestedDaemon(const TargetOptions& target) {
-  if (!target.corosync.empty()) return "the daemon of --corosync";
-  if (!target.corosync_library_dir.empty()) return "the daemon with --corosync-library-dir";
-  return target.real_time ? "the daemon with --real-time" : "";
+  if (!target.corosync.empty()) return "the daemon given by --corosync";
+  if (!target.corosync_library_dir.empty()) return "the daemon for --corosync-library-dir";
+  return target.real_time ? "the daemon for --real-time" : "";
 }
 
 // Empty unless --corosync is the directory of a build, and the machine's libcmap would be tested in
@@ -41,8 +41,8 @@ std::string DescribeMissingLibcmap(const CheckTargetOptions& options) {
     return {};
   }
   return "--corosync=" + target.corosync +
-         ": there is no libcmap in this directory; build it (make), name one with --library, or "
-         "check only the daemon with --service=corosync";
+         ": there is no libcmap in this directory; build it with make, specify one with --library, "
+         "or check only the daemon with --service=corosync";
 }
 
 }  // namespace
@@ -50,11 +50,13 @@ std::string DescribeMissingLibcmap(const CheckTargetOptions& options) {
 void AddCheckTargetOptions(CommandLine& command, CheckTargetOptions& options) {
   AddTargetOptions(command, options.target);
   command.AddChoice("--service", {"sim", "corosync", "served", "both"}, options.service,
-                    "Service to run against (default: sim, and corosync if there is one)");
+                    "CMAP service to use: simulated, real corosync, the service of `cmapsim "
+                    "serve`, or both sim and corosync (default: sim, and corosync if available)");
   command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,
-                    "Transport of libqb (default: both)");
-  command.AddOption("--expectations", takes::kInputFile, options.expectations,
-                    "Known departures of the target (default: those of corosync 3.1)");
+                    "IPC transport of libqb (default: both)");
+  command.AddOption(
+      "--expectations", takes::kInputFile, options.expectations,
+      "File of known departures from the manual pages (default: those of corosync 3.1)");
 }
 
 ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t cases, int jobs) {
@@ -76,8 +78,8 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   }
   if (HasCoverageCounters(setup_.library.path)) {
     Inform(
-        "cmapsim: note: the library has counters for gcov or llvm-cov, but coverage is not "
-        "supported in a check: each case starts with a freshly loaded library");
+        "cmapsim: note: the library is instrumented for gcov or llvm-cov, but coverage is not "
+        "supported in a check, because the library is reloaded for each case");
   }
   if (IsSanitized(setup_.corosync, setup_.corosync_library_dir) ||
       IsSanitized(setup_.library.path, ""))
@@ -85,8 +87,8 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   const std::vector<Transport> transports = TransportsOf(options.transport);
   if (std::ranges::none_of(transports,
                            [this](Transport one) { return setup_.SupportsTransport(one); })) {
-    return Error("--service-command=" + setup_.service_command + ": speaks no " +
-                 options.transport + "; expected no --transport beside it");
+    return Error("--service-command=" + setup_.service_command + ": the service does not support " +
+                 options.transport + "; omit --transport");
   }
   // Do not require compatibility of another service: it may differ where the pages say nothing.
   if (is_other && options.expectations.empty()) expectations_.compatible = false;
@@ -99,7 +101,7 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   const std::string daemon = DescribeRequestedDaemon(target);
   if (options.service == "sim") {
     if (!daemon.empty())
-      skipped_.push_back("live: skipped: " + daemon + " was not run: --service=sim");
+      skipped_.push_back("live: skipped: " + daemon + " was not run because of --service=sim");
     return {};
   }
   if (!setup_.no_live.empty()) {
@@ -122,7 +124,7 @@ void CheckTargets::Add(Transport transport, bool live, int64_t cases, int jobs) 
                                       OptionsFor(transport, live, cases, jobs)});
   if (live) target.why_not = setup_.no_live;
   if (setup_.SupportsTransport(transport)) return;
-  target.why_not = "the service does not speak it";
+  target.why_not = "the service does not support this transport";
   skipped_.push_back(name + ": skipped: " + target.why_not);
 }
 

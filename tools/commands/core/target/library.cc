@@ -64,12 +64,12 @@ std::string RealPath(const std::string& path) {
 std::string WhyNotSharedLibrary(std::string_view bytes) {
   const auto header = ElfHeaderIn(bytes);
   if (!header) return "is not an ELF file";
-  if (bytes.size() < sizeof *header) return "is cut off inside its ELF header";
+  if (bytes.size() < sizeof *header) return "has a truncated ELF header";
   if (header->e_ident[EI_CLASS] != ELFCLASS64)
     return "is a 32-bit ELF file; expected one for x86-64";
   if (header->e_ident[EI_DATA] != ELFDATA2LSB || header->e_machine != EM_X86_64) {
-    return "is an ELF file for another machine (number " + std::to_string(header->e_machine) +
-           "); expected one for x86-64";
+    return "is an ELF file for another architecture (e_machine " +
+           std::to_string(header->e_machine) + "); expected one for x86-64";
   }
   if (header->e_type != ET_DYN) {
     return "is not a shared library: its ELF type is " + std::to_string(header->e_type) +
@@ -180,8 +180,8 @@ void WarnIfLibraryPathIsIgnored(std::string_view who, const std::string& directo
         (used.empty() ? IsOfSystem(wanted + "/") : RealPath(used) == RealPath(wanted)))
       continue;
     Inform(
-        fmt::format("cmapsim: note: LD_LIBRARY_PATH has {}/{}, which {} does not load; name its "
-                    "directory with {}",
+        fmt::format("cmapsim: note: LD_LIBRARY_PATH contains {}/{}, but {} does not load it; pass "
+                    "its directory with {}",
                     wanted, file, who, file == kName ? "--library" : "--corosync-library-dir"));
   }
 }
@@ -195,8 +195,8 @@ ErrorOr<std::string> FindLibcmap() {
     if (IsFile(path)) return path;
   }
   return Error(
-      "no libcmap.so.4 on this machine; install it (Debian: apt-get install libcmap4) or name one "
-      "with --library=PATH");
+      "no libcmap.so.4 on this machine; install it (Debian: apt-get install libcmap4) or specify "
+      "one with --library=PATH");
 }
 
 ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned,

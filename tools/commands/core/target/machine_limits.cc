@@ -29,13 +29,13 @@ struct Need {
 
 // Measured with a margin: a worker has 522 descriptors, 4.9 GiB of addresses and 0.8 GiB of data.
 constexpr std::array kNeeds = {
-    Need{RLIMIT_STACK, "the stack", "KiB", 8 * kMebi, kKibi, "-s", true},
+    Need{RLIMIT_STACK, "the stack size", "KiB", 8 * kMebi, kKibi, "-s", true},
     Need{RLIMIT_NOFILE, "open files", "descriptors", 1024, 1, "-n"},
     // A worker reserves addresses for large blocks (sim/host/memory/arena.h), and uses few of them.
     Need{RLIMIT_AS, "the address space", "KiB", 8'192 * kMebi, kKibi, "-v"},
     Need{RLIMIT_DATA, "the data segment", "KiB", 2'048 * kMebi, kKibi, "-d"},
     // Traces are files in memory, and so is the memory of a world.
-    Need{RLIMIT_FSIZE, "the size of files", "KiB", 256 * kMebi, kKibi, "-f", false, 1024 * kMebi},
+    Need{RLIMIT_FSIZE, "the file size", "KiB", 256 * kMebi, kKibi, "-f", false, 1024 * kMebi},
     Need{RLIMIT_NPROC, "processes", "processes", 128, 1, "-u"},
 };
 
@@ -57,8 +57,8 @@ ErrorOr<void> CheckLimits() {
     if (may && setrlimit(need.resource, &now) == 0) continue;
     if (was >= need.least) continue;
     return Error("the limit on " + std::string(need.what) + " is " + TextOfLimit(was, need) +
-                 "; expected at least " + TextOfLimit(need.least, need) +
-                 ": raise it with ulimit " + need.option + " " +
+                 ", but cmapsim needs at least " + TextOfLimit(need.least, need) +
+                 "; raise it with ulimit " + need.option + " " +
                  std::to_string(need.advised / need.in_unit));
   }
   return {};

@@ -65,9 +65,9 @@ void WarnOnceThatWorldsAreNeeded(const TargetSpec& spec, std::string_view lackin
   std::call_once(said, [&] {
     const auto target = SimulatedTarget::Open(spec);
     const std::string caller = target ? CallThatNeedsWorld(**target, plan) : "";
-    Inform("cmapsim: note: the library needs what the virtual host lacks: " + std::string(lacking) +
-           (caller.empty() ? "" : " (" + caller + ")") +
-           "; such cases run in worlds, which take about 30 times as long");
+    Inform("cmapsim: note: the library uses a feature that the virtual host does not support: " +
+           std::string(lacking) + (caller.empty() ? "" : " (" + caller + ")") +
+           "; the affected cases run in worlds instead, which is about 30 times slower");
   });
 }
 
@@ -78,8 +78,8 @@ void WarnOnceOfUnknownCall(const std::string& call_without_row) {
   const std::lock_guard lock(mutex);
   if (!AddIfNew(call_without_row, said)) return;
   Inform("cmapsim: warning: " + call_without_row +
-         " is not in the table of interposed calls: its calls reach the real host, no fault can be "
-         "injected into them, and runs may differ");
+         " is not an interposed call: it reaches the real host, no fault can be injected into it, "
+         "and runs may not be reproducible");
 }
 
 ErrorOr<void> CheckProgram(const std::string& path) {
@@ -93,23 +93,25 @@ ErrorOr<void> CheckProgram(const std::string& path) {
 }  // namespace
 
 void AddTargetOptions(CommandLine& command, TargetOptions& options) {
-  command.AddOption(
-      "--library", takes::kInputPath, options.library,
-      "Client library to test, or the tree of a build (default: the machine's libcmap.so.4)");
+  command.AddOption("--library", takes::kInputPath, options.library,
+                    "Client library to test, or a build directory that contains it (default: the "
+                    "installed libcmap.so.4)");
   command.AddOption("--driver", takes::kCommand, options.driver,
-                    "Program to test that calls libcmap by another language's binding, or without "
-                    "libcmap (docs/guides/porting.md)");
+                    "Test a language binding or another CMAP client through this driver program "
+                    "(see docs/guides/porting.md)");
   command.AddOption("--corosync", takes::kDaemon, options.corosync,
-                    "Daemon to run live, or the tree of a build, whose library is then tested too "
-                    "(default: the machine's)");
+                    "Path of a corosync daemon, or of a build directory, whose libcmap is then "
+                    "tested too (default: the installed corosync)");
   command.AddOption("--corosync-library-dir", takes::kLibraryDirectory,
                     options.corosync_library_dir,
-                    "Directory with the libraries of that daemon; a libqb there serves the client "
-                    "too (default: the system's)");
+                    "Library directory for the daemon; the client also uses a libqb from there "
+                    "(default: the system libraries)");
   command.AddOption("--service-command", takes::kCommand, options.service_command,
-                    "Shell command that starts a service other than corosync, listening as cmap");
-  command.AddFlag("--real-time", options.real_time,
-                  "Run the service on the real clock, if it cannot run in a world");
+                    "Shell command that starts another CMAP service instead of corosync; it must "
+                    "listen under the name cmap");
+  command.AddFlag(
+      "--real-time", options.real_time,
+      "Run the service on the real clock, for services that cannot run in virtual time");
   AddWritableOption(command);
 }
 
@@ -123,7 +125,7 @@ ErrorOr<void> ResolveBuildDirectories(TargetOptions& options) {
     if (tree.daemon.empty()) {
       return Error("--corosync=" + options.corosync +
                    ": there is no daemon in this directory; looked for " + PlacesOfDaemon() +
-                   "; build it (make) or name the program");
+                   "; build it with make, or pass the path of the daemon");
     }
     std::string said = "cmapsim: --corosync=" + options.corosync + ": daemon " + tree.daemon;
     options.corosync = tree.daemon;
@@ -139,7 +141,7 @@ ErrorOr<void> ResolveBuildDirectories(TargetOptions& options) {
     if (tree.library.empty()) {
       return Error("--library=" + options.library +
                    ": there is no libcmap in this directory; looked for " + PlacesOfLibrary() +
-                   "; build it (make) or name the file");
+                   "; build it with make, or pass the path of the library");
     }
     Inform("cmapsim: --library=" + options.library + ": library " +
            WithPathsFrom(WorkingDirectory(), tree.library));
@@ -182,8 +184,8 @@ ErrorOr<ProbedService> ProbeCommand(const TestSetup& setup) {
   const auto library = FindLibcmap();
   if (!library) {
     return Error(
-        "no libcmap is installed to ask the service with; install it (Debian: apt-get install "
-        "libcmap4)");
+        "libcmap is needed to probe the service, but is not installed; install it (Debian: apt-get "
+        "install libcmap4)");
   }
   const auto worker = FindWorker(kLiveWorker);
   if (!worker) return Error(worker.error());
@@ -210,7 +212,8 @@ std::string WhyLibraryDirectoryIsUnused(const TestSetup& setup, const TargetOpti
   const std::vector<std::string> named = SplitWords(directories, ":");
   const auto describe = [&](const std::string& problem) {
     return "--corosync-library-dir=" + directories + ": " + problem +
-           "; expected the directory of libqb.so.100 or libknet.so.1, which libtool calls .libs";
+           "; expected the directory that contains libqb.so.100 or libknet.so.1 (.libs in a "
+           "libtool build)";
   };
   for (const std::string& directory : named) {
     if (!HasSharedLibrary(directory)) return describe("there is no library in " + directory);
