@@ -15,8 +15,8 @@ shift 3
 absolute="(^|[[:space:]=:,;'\"@<>(|&])(-.)?(~?/([^/]|\$)|///)"
 for word; do
   [[ $caching == cached && -z ${BUILD_WORKSPACE_DIRECTORY-} && $word =~ $absolute ]] || continue
-  echo "cmapsim: --test_arg=$word: Bazel would report a cached result after the file at this absolute path has changed;" \
-    'name the file by a label in the rule, or give the rule tags = ["external"]' >&2
+  echo "cmapsim: --test_arg=$word: Bazel does not track files at absolute paths, and could report a stale cached result;" \
+    'refer to the file by a label in the rule, or add tags = ["external"] to the rule' >&2
   exit 2
 done
 
@@ -55,7 +55,7 @@ if [[ -d $outputs ]]; then
   LC_ALL=C find "$outputs" -type f ! -name '*.trace' ! -name trace.txt ! -name '*.diff' ! -path "$outputs/corpus/*" \
     -exec sed -i -E "${edits[@]}" {} +
   if ((status != 0)) && [[ -d $outputs/cmapsim-findings ]]; then
-    echo 'The commands run in the root of your workspace, after:'
+    echo 'To use the commands above, first run this in the root of your workspace:'
     # Bazel zips the outputs up to version 7. A test cannot see whether it will.
     kept=bazel-testlogs/${outputs#*/testlogs/}
     echo "  unzip -o $kept/outputs.zip 'cmapsim-findings/*' 2>/dev/null || cp -R --no-preserve=mode $kept/cmapsim-findings ."

@@ -3,8 +3,8 @@
 #
 # If BUILD is a built or installed tree of corosync, the job checks its daemon and its libcmap.
 # Otherwise BUILD is a libcmap or its directory, and the daemon is the installed one, if any.
-# If a program is named, the job sweeps that too. It needs no root and no namespaces.
-# Keep the directory cmapsim-results as an artifact.
+# If a program is given, the job also sweeps it. The job needs neither root nor namespaces.
+# It writes JSON, JUnit XML and report.html to cmapsim-results; keep that directory as an artifact.
 set -eu
 archive=$1 build=$2
 shift 2

@@ -5,8 +5,8 @@ on: [push, pull_request]
 permissions:
   contents: read
 env:
-  CMAPSIM_URL: URL # from which git clones cmapsim
-  CMAPSIM_REVISION: REVISION # a tag or a commit there
+  CMAPSIM_URL: URL # cmapsim's git repository
+  CMAPSIM_REVISION: REVISION # a tag or a commit in it
 jobs:
   # Builds cmapsim's archive once for each revision.
   archive:

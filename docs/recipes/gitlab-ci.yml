@@ -1,8 +1,8 @@
 # Checks each commit of corosync with cmapsim. Copy this into .gitlab-ci.yml, and fill in the two
 # variables.
 variables:
-  CMAPSIM_URL: URL # from which git clones cmapsim
-  CMAPSIM_REVISION: REVISION # a tag or a commit there
+  CMAPSIM_URL: URL # cmapsim's git repository
+  CMAPSIM_REVISION: REVISION # a tag or a commit in it
 
 # Builds cmapsim's archive once for each revision.
 cmapsim-archive:

@@ -3,10 +3,15 @@
 #
 #   bash spread.sh [-n SHARDS] [-f FILE]... [-c COMMAND] HOST[,HOST...] SEARCH [ARGUMENT...]
 #
-# The host ":" is this machine. -c is cmapsim's command on the hosts. Arguments that are files or
-# reports below this directory are sent along, and -f names more. The same command again runs only
-# the shards that are left. The exit status is that of `cmapsim report --strict`.
-# docs/guides/shards.md has more.
+# The host ":" is this machine. -c sets the command that runs cmapsim on the hosts. Arguments that
+# name files or report directories under the current directory are copied to the hosts, and -f
+# adds more files. Each host runs one shard at a time on all its processors, so use several times as
+# many shards as hosts (default: 16). A shard whose host fails is retried on another host.
+#
+# The results, the logs and report.html are written to cmapsim-shards-HASH. If shards are still
+# unfinished after a second attempt, repeat the command to run only those. Once all shards have
+# finished, repeating it starts a new search. The script exits with the status of
+# `cmapsim report --strict`. See also docs/guides/shards.md.
 set -euo pipefail
 shards=16 files=() reports=() remote=cmapsim
 while getopts n:f:c: option; do
@@ -25,7 +30,7 @@ command -v parallel >/dev/null || die 'GNU parallel is missing; install the pack
 hosts=$1 search=$2 options='' previous=''
 shift 2
 for file in "${files[@]}"; do
-  [[ -e $file && $file != /* && /$file/ != */../* ]] || die "-f $file: expected a file below this directory"
+  [[ -e $file && $file != /* && /$file/ != */../* ]] || die "-f $file: expected a file under the current directory"
 done
 for word; do
   file=${word#--*=}
@@ -48,7 +53,7 @@ pack() {
 }
 # Another search, or the same one with other files, gets another directory.
 out=cmapsim-shards-$({ printf '%s\0' "$shards" "$search" "$@" && pack; } | sha256sum | cut -c 1-8) ||
-  die 'not all files can be read, so nothing was sent'
+  die 'some files cannot be read, so nothing was sent to the hosts'
 mkdir -p "$out"
 pack >"$out/files.tar"
 cat >"$out/shard.sh" <<END
@@ -74,7 +79,7 @@ for _ in first second; do
     --basefile "$out/files.tar" --basefile "$out/shard.sh" --return "$out/{}.json" --return "$out/{}.log" \
     --cleanup bash "$out/shard.sh" || true
 done
-[[ -z $(left) ]] || echo "spread.sh: some shards are not finished; see $out/*.log, and run this again" >&2
+[[ -z $(left) ]] || echo "spread.sh: some shards are not finished; see $out/*.log, and repeat this command" >&2
 mapfile -t results < <(find "$out" -maxdepth 1 -name '[0-9]*.json' -size +0 | sort -V)
 ((${#results[@]} > 0)) || die "no shard has a result; see $out/*.log"
 echo "spread.sh: the report is $out/report.html" >&2

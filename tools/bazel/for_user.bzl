@@ -28,7 +28,7 @@ def runs_of(ctx, fuzz_runs):
     if ctx.attr.runs == _NOT_GIVEN:
         return str(fuzz_runs) if ctx.attr.mode == "fuzz" else ""
     if ctx.attr.mode == "sweep":
-        fail("runs has no effect on a sweep; expected no runs, or mode = \"fuzz\"")
+        fail("runs has no effect on a sweep; remove runs, or set mode = \"fuzz\"")
     return str(ctx.attr.runs)
 
 def is_path(value):
@@ -74,7 +74,7 @@ def common_attributes(kwargs, shards, paths, commands):
     attributes = dict(kwargs)
     if shards != None:
         if kwargs.get("shard_count") != None:
-            fail("shards is another name of shard_count; expected one of them")
+            fail("shards is an alias for shard_count; set only one of them")
         attributes["shard_count"] = shards
 
     # A macro cannot look into a select().
@@ -131,7 +131,7 @@ def test_for_user(ctx, words, targets, command = None, client = None):
         words += [quoted("--env=" + name) for name in variables]
         for name in ctx.attr.env_inherit:
             if not name.replace("_", "a").isalnum() or name[0].isdigit():
-                fail("env_inherit has %r; expected a name of letters, digits and _" % name)
+                fail("invalid name %r in env_inherit; expected only letters, digits and _" % name)
             words.append("${%s+--env=%s}" % (name, name))
         words += ["--", quoted(client)]
     elif variables or ctx.attr.env_inherit:

@@ -95,18 +95,18 @@ page_of_cmap_test() {
   cat <<'END'
 cmap_test runs the conformance suite of
 .BR cmapsim (1)
-as tests of GoogleTest.
-It takes the flags of GoogleTest, such as \fB\-\-gtest_filter\fR, and the options below.
+as GoogleTest tests.
+It accepts GoogleTest's flags, such as \fB\-\-gtest_filter\fR, and the options below.
 END
   "${cmapsim%/*}/cmap_test" --help | sed -n '/^Options:$/,$p' | format
   cat <<'END'
 .SH ENVIRONMENT
 .TP
 .B RC_PARAMS
-The seed and the number of cases of each property, as in "seed=7 max_success=1000".
+The random seed and the number of cases for each property, as in "seed=7 max_success=1000".
 .SH "EXIT STATUS"
-0 if the library and the daemon conform, 1 if one of them breaks a promise, and 2 after a usage
-error or an incomplete test.
+0 if the library and the daemon conform, 1 if either violates a requirement of the manual pages,
+and 2 after a usage error or an incomplete test.
 .SH "SEE ALSO"
 .BR cmapsim (1),
 and \fIdocs/guides/googletest.md\fR in cmapsim's documentation.
@@ -114,18 +114,18 @@ END
 }
 
 page_of_compilers() {
-  begin 'cmapsim-cc, cmapsim-c++' 'compile a client of CMAP into a fuzzer' '[\fIARGUMENT\fR]...'
+  begin 'cmapsim-cc, cmapsim-c++' 'compile a CMAP client into a fuzzer' '[\fIARGUMENT\fR]...'
   cat <<'END'
-cmapsim\-cc and cmapsim\-c++ take the arguments of
+cmapsim\-cc and cmapsim\-c++ accept the same arguments as
 .BR clang (1)
 and clang++.
-They build an unchanged program with AddressSanitizer, and link it with a fuzzing engine and a
+They build an unmodified program with AddressSanitizer, and link it with a fuzzing engine and a
 simulated corosync.
-The fuzzer's inputs choose the CMAP keys that the program reads, and the faults that it gets.
+Each fuzzer input determines the CMAP keys that the program reads, and the faults that are injected.
 .SH ENVIRONMENT
 .TP
 .B CMAPSIM_FUZZ_ENGINE
-The engine: \fBlibfuzzer\fR, which is the default, or \fBafl\fR for AFL++.
+The fuzzing engine: \fBlibfuzzer\fR, which is the default, or \fBafl\fR for AFL++.
 .SH EXAMPLES
 .nf
 make CC=cmapsim\-cc CXX=cmapsim\-c++
@@ -133,8 +133,8 @@ make CC=cmapsim\-cc CXX=cmapsim\-c++
 .fi
 .SH "SEE ALSO"
 .BR cmapsim (1),
-and \fIdocs/guides/fuzzing.md\fR in cmapsim's documentation, which has the variables that a fuzzer
-reads.
+and \fIdocs/guides/fuzzing.md\fR in cmapsim's documentation, which describes the environment variables
+that a fuzzer reads.
 END
 }
 

@@ -43,7 +43,7 @@ glibc=$(latest GLIBC) glibcxx=$(latest GLIBCXX)
 is_at_most() { printf '%s\n' "$1" "$2" | sort --version-sort --check=quiet; }
 if ! is_at_most "$glibc" 2.34 || ! is_at_most "$glibcxx" 3.4.29; then
   echo "tools/package: warning: this archive needs glibc $glibc and a libstdc++ with GLIBCXX_$glibcxx;" \
-    'build it on Debian 12 for systems with glibc 2.34 and the libstdc++ of GCC 11' >&2
+    'to support systems with glibc 2.34 and the libstdc++ of GCC 11, build it on Debian 12' >&2
 fi
 rm "$prefix"/bin/{cmapsim,cmap_test}
 sed -e "s/@GLIBC@/$glibc/" -e "s/@GLIBCXX@/GLIBCXX_$glibcxx/" \

@@ -7,7 +7,7 @@
 make_debian_13() {
   local mirror
   mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -n 1)
-  [[ -n $mirror ]] || { echo 'apt has no source of Debian'; return 1; }
+  [[ -n $mirror ]] || { echo 'apt has no Debian mirror configured'; return 1; }
   mmdebstrap --quiet --variant=apt --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/doc/*' \
     --include="$3" trixie "$1" "$mirror" || return
   mkdir -p "$1$2"

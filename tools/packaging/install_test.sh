@@ -17,8 +17,8 @@ has_line() {
 test_case 'help and wrong use'
 has_line 0 '^Builds cmapsim and installs it' "$install" --help
 has_line 2 'unknown option' "$install" --prefix=
-has_line 2 'is a second prefix' "$install" --prefix=/opt --prefix=/usr
-has_line 2 'PREFIX opt: is relative' "$install" --prefix=opt
+has_line 2 'prefix was given more than once' "$install" --prefix=/opt --prefix=/usr
+has_line 2 'PREFIX opt is relative' "$install" --prefix=opt
 has_line 2 'unknown option; expected .*destdir=DIR.' "$install" "$work/x" /usr
 has_line 2 'cannot be written' "$install" --destdir=/dev/null --prefix=/usr
 test_case 'an installation with DESTDIR'
@@ -51,7 +51,7 @@ prints_just "installed: $blank/bin/cmapsim"
 has_line 0 'totem.version' "$blank/bin/cmapsim" run -- corosync-cmapctl -g totem.version
 has_line 0 '^removed' "$install" --uninstall --prefix="$blank"
 [[ $(find "$blank" | sort) == "$before" ]] || fail "after --uninstall there is: $(find "$blank")"
-has_line 2 'expected the DESTDIR and PREFIX of an installation' "$install" --uninstall --prefix="$blank"
+has_line 2 'no installation found' "$install" --uninstall --prefix="$blank"
 
 test_case 'the commands work after the directory was moved'
 mv "$work/stage/opt/cmapsim" "$work/moved"

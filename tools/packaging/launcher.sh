@@ -6,10 +6,10 @@ command=$(readlink -f "$0")
 command=${command%/*/*}/lib/cmapsim/tools/cmapsim
 said=$("$command" --version 2>&1) && exec "${command%/*}/$program" "$@"
 case $said in
-  *GLIBC_*) lacks="this system has $(getconf GNU_LIBC_VERSION); expected glibc @GLIBC@ or later" ;;
-  *GLIBCXX_* | *CXXABI_*) lacks="the libstdc++.so.6 of this system is too old; expected one with @GLIBCXX@" ;;
-  *libstdc++* | *libgcc_s*) lacks='this system lacks libstdc++.so.6; install the package libstdc++6 or libstdc++' ;;
-  *) lacks="$command does not start; expected the whole archive, on Linux for x86-64 with glibc @GLIBC@ or later" ;;
+  *GLIBC_*) lacks="this system has $(getconf GNU_LIBC_VERSION), but cmapsim needs glibc @GLIBC@ or later" ;;
+  *GLIBCXX_* | *CXXABI_*) lacks="the installed libstdc++.so.6 is too old; cmapsim needs one with @GLIBCXX@" ;;
+  *libstdc++* | *libgcc_s*) lacks='libstdc++.so.6 is missing; install the package libstdc++6 or libstdc++' ;;
+  *) lacks="cannot start $command; unpack the whole archive, and run it on x86-64 Linux with glibc @GLIBC@ or later" ;;
 esac
 echo "cmapsim: $lacks" >&2
 exit 2

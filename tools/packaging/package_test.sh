@@ -58,7 +58,7 @@ elif tools/packaging/in_root.sh "$work/root" true 2>/dev/null; then
   in_archive '^(conforms in what|no difference)' check --service=sim --transport=shm --clause='cmap_get.*' --cases=30
   in_archive '^hello' run -- echo hello
   rm "$work"/root/usr/lib/*/libstdc++*
-  in_archive '^cmapsim: this system lacks libstdc' --version
+  in_archive '^cmapsim: libstdc...so.6 is missing' --version
 fi
 
 finish

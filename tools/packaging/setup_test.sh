@@ -68,7 +68,7 @@ for version in no_version 4.2.3; do
 done
 for version in 6.5.0 7.3.2; do
   with_bazel "$version"
-  expect "*/bin/bazel is Bazel $version, which is too old; expected 7.4 *status 2"
+  expect "*/bin/bazel is Bazel $version, which is too old; install 7.4 *status 2"
 done
 
 test_case 'another processor is refused before apt is asked'
@@ -94,7 +94,7 @@ lacking 'lib(archive|crypto|expat).a|libnettle'
 expect 'status 0'
 rm "$other/bazel"
 lacking 'libyaml-cpp.a|libnettle'
-expect $'*has no apt*:\n  bazel, *bazel-bootstrap\n  libyaml-cpp.a, *libyaml-cpp-dev\n  libnettle.so, *\nstatus 2'
+expect $'*has no apt*:\n  bazel *bazel-bootstrap)\n  libyaml-cpp.a *libyaml-cpp-dev)\n  libnettle.so *\nstatus 2'
 
 test_case 'the manual lists each file that a build needs'
 while read -r file; do
