@@ -2,7 +2,7 @@
 // fixed only if that search could have found it.
 //
 //   OmissionByOptions(old.identity, now.identity, SearchSubject::kProgram)
-//   // "it has --faults=host.*"
+//   // "it uses --faults=host.*"
 #pragma once
 
 #include <cstdint>

@@ -290,6 +290,23 @@ Json SchemaOfTarget() {
   auto& keys = schema["properties"];
   keys["format"].update({{"minimum", 1}, {"maximum", kResultFormat}});
   keys["seed"]["maximum"] = std::numeric_limits<uint64_t>::max();
+  keys["identity"]["description"] =
+      "The tested files with their versions and hashes, the kernel, cmapsim's commit, and the "
+      "command that repeats the check.";
+  keys["counts"]["description"] =
+      "The number of clauses with each verdict, according to the manual pages.";
+  keys["compatible_counts"]["description"] =
+      "The number of clauses with each verdict, according to corosync's behaviour.";
+  keys["results"]["description"] =
+      "The verdicts of each clause for each property that tested it, with an example failure.";
+  keys["situations"]["description"] = "Each tested situation, with the library's results in it.";
+  keys["causes"]["description"] =
+      "The failures, grouped by the clause that failed first in a case.";
+  keys["plans"]["description"] =
+      "Example plans, each with the command that runs it and, if available, its trace and a C "
+      "program.";
+  keys["traces"]["description"] = "The traces of the shipped plans against the simulated service.";
+  keys["lacking"]["description"] = "The clauses that have too little evidence.";
   return schema;
 }
 

@@ -11,7 +11,7 @@
 # The results, the logs and report.html are written to cmapsim-shards-HASH. If shards are still
 # unfinished after a second attempt, repeat the command to run only those. Once all shards have
 # finished, repeating it starts a new search. The script exits with the status of
-# `cmapsim report --strict`. See also docs/guides/shards.md.
+# `cmapsim report --strict`. It needs neither root nor a shared directory (docs/guides/shards.md).
 set -euo pipefail
 shards=16 files=() reports=() remote=cmapsim
 while getopts n:f:c: option; do

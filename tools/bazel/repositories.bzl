@@ -79,6 +79,8 @@ def cmapsim_repositories():
             native.local_repository(name = name, path = _SHARE + path)
     if "rules_shell" not in existing:
         _native_rules_shell(name = "rules_shell")
+
+    # To use other coverage tools, a workspace defines this repository before it calls this macro.
     if "remote_coverage_tools" not in existing:
         _coverage_tools(name = "remote_coverage_tools")
     if "system" not in existing:

@@ -143,8 +143,8 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
   report.SetFooter(
       "Shards of the same search are merged, and may be given in any order.\n"
       "The HTML report is a single self-contained file. The markdown format is a checklist, and\n"
-      "json is the merged result. The perfetto format contains the traces of failures and known\n"
-      "departures, for ui.perfetto.dev.\n\n"
+      "json is the merged result, which can be used as a --baseline. The perfetto format contains\n"
+      "the traces of failures and known departures, for ui.perfetto.dev.\n\n"
       "Exit status:\n"
       "  0  the report was written; with --strict, there is also no finding\n"
       "  1  with --strict: the results contain a finding\n"
