@@ -199,19 +199,20 @@ class ProgramSubject : public SweepSubject {
     std::ranges::move(TrialsOfSituations(baseline_), std::back_inserter(trials));
     if (!options_.faults && RemoveHostFaultsInTools(baseline_, trials) > 0) {
       baseline_.told.emplace_back(
-          "the tools of corosync that it starts get only faults of the service; --faults='host.*' "
-          "injects the others");
+          "the corosync tools that the program starts get only service faults; use "
+          "--faults='host.*' to inject host faults into them");
     }
     if (const int64_t alike =
             AlikePoints(baseline_.run.trace, counts, baseline_.likeness).count()) {
-      baseline_.told.push_back("it does the same again and again, so the sweep leaves out " +
-                               Count(alike, "repeated point") +
-                               (baseline_.daemon ? "" : "; --every-point takes all"));
+      baseline_.told.push_back(
+          "the program repeats the same calls many times, so the sweep skips " +
+          Count(alike, "repeated fault point") +
+          (baseline_.daemon ? "" : "; --every-point tests them all"));
     }
     if (const auto early = EarlyCallsIn(baseline_.run.trace)) {
-      baseline_.told.push_back("it makes " + std::to_string(early->count) +
-                               " calls before its first libcmap call, as interpreters do: host "
-                               "faults are injected from there on");
+      baseline_.told.push_back("the program makes " + std::to_string(early->count) +
+                               " calls before its first libcmap call, as interpreters do; no host "
+                               "faults are injected into these calls");
     }
     return trials;
   }
@@ -247,7 +248,7 @@ class ProgramSubject : public SweepSubject {
       for (const Trial& trial : all) texts.insert(DisturbanceText(trial));
       const std::vector<std::string_view> known(texts.begin(), texts.end());
       const auto near = NearestWord(options_.faults->text(), known);
-      return Error("no fault that applies to it matches; " +
+      return Error("--faults matches no fault that applies to this program; " +
                    (near ? "did you mean " + Quoted(*near) + "? " : "") + "expected one of " +
                    JoinWords(known));
     }
@@ -255,10 +256,10 @@ class ProgramSubject : public SweepSubject {
     const Sample sample = KeepSample(baseline_, trials);
     if (sample.of > 0) {
       not_in_sample_ = static_cast<int64_t>(sample.of - trials.size());
-      baseline_.told.push_back("its runs are long, so it gets a sample of the faults, with " +
-                               std::to_string(sample.met) + " of the " +
-                               std::to_string(sample.places) +
-                               " pairs of a kind of fault and a place in the program");
+      baseline_.told.push_back(
+          "the runs are long, so only a sample of the faults is injected; it covers " +
+          std::to_string(sample.met) + " of the " + std::to_string(sample.places) +
+          " combinations of fault kind and call site");
     }
     return trials;
   }
@@ -324,8 +325,8 @@ class ProgramSubject : public SweepSubject {
         report.degraded[state] = std::move(one);
       } else {
         report.baseline.told.push_back(
-            "it was not tried in a cluster " + state +
-            ", because corosync refuses the reload that makes this state");
+            "the program was not tested in a cluster " + state +
+            ", because corosync rejects the configuration for this state");
       }
     }
     for (const ProgramCause& cause : report.not_repeated)
@@ -369,7 +370,7 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
     const Trial& trial = earlier.trial;
     const std::string state(DegradationOf(trial));
     if (!state.empty() && state != kWithLargeNodelist && !baseline->real_corosync)
-      return Error("--again has a finding in a cluster " + state + "; expected --corosync");
+      return Error("--again: a finding needs a real cluster " + state + "; add --corosync");
     // With --again, the given plan already has its final signal, so MakeBaseline has tried no
     // changes. Treat a trial that only sets a key as a harmful change.
     if (trial.size() == 1 && trial.steps.size() == 1 && trial.steps[0].op == Op::kSet &&

@@ -75,8 +75,8 @@ class CorpusDirectory {
       std::string head = text.substr(0, text.find_first_of("\r\n"));
       head.erase(head.find_last_not_of(" \t") + 1);
       if (head.starts_with(kFormats) && head.substr(kFormats.size()) != kFormat) {
-        return Error("--corpus: " + file + ": is of another format: " + Quoted(head) +
-                     "; expected format 1: use a newer cmapsim, or another directory");
+        return Error("--corpus: " + file + ": unsupported format " + Quoted(head) +
+                     "; expected format 1, so use a newer cmapsim or another directory");
       }
       const auto plan = ReadProgramPlan(file);
       if (!plan) return Error("--corpus: " + plan.error());
@@ -110,8 +110,8 @@ class CorpusDirectory {
 std::string FormatFuzzStatistics(const FuzzState& state, double seconds) {
   const auto rate =
       static_cast<int64_t>(static_cast<double>(state.runs) / std::max(seconds, 0.001));
-  return Count(state.runs, "run") + ", " + std::to_string(rate) + " a second, " +
-         Count(state.corpus, "case") + " that did something new, the last in run " +
+  return Count(state.runs, "run") + ", " + std::to_string(rate) + " per second; " +
+         Count(state.corpus, "case") + " with new coverage, the last in run " +
          std::to_string(state.last_new);
 }
 
@@ -126,7 +126,7 @@ class Watch : public FuzzWatch {
     screen_.Update({.runs = state.runs,
                     .total = runs_,
                     .for_ns = runs_ > 0 ? 0 : limits_.duration,
-                    .reached = Count(state.features, "sequence") + " of outcomes, in " +
+                    .reached = Count(state.features, "coverage feature") + " in " +
                                Count(state.corpus, "case"),
                     .findings = state.findings,
                     .last_new = state.last_new});
@@ -172,9 +172,9 @@ ErrorOr<int> Fuzz(FuzzCommandOptions& options) {
   const size_t of_corpus = std::min(static_cast<size_t>(state.runs), fuzz.corpus.size());
   if (of_corpus < corpus.size()) {
     Inform("cmapsim: --corpus: only " + std::to_string(of_corpus) + " of its " +
-           Count(corpus.size(), "case") + " ran; give more with --runs or --for");
+           Count(corpus.size(), "case") + " ran; increase --runs or --for");
   }
-  std::string problem = report->problem.empty() ? "" : "it ended early: " + report->problem;
+  std::string problem = report->problem.empty() ? "" : "the search ended early: " + report->problem;
   if (problem.empty() && !corpus.problem().empty()) problem = "--corpus: " + corpus.problem();
   const auto seed = static_cast<int64_t>(*common.seed);
   return ReportProgramFindings(common, *search,
@@ -207,17 +207,16 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
   AddClusterRules(fuzz);
   fuzz.OnlyFor(kFuzzClusters);
   fuzz.AddOption("file", takes::kPlanOrFiles, options->cluster,
-                 "Your cluster: its plan, or its corosync.conf, its CIB and the settings of sbd "
-                 "(default: clusters are generated, too)");
+                 "Your cluster: a cluster plan, or its corosync.conf, CIB and sbd settings "
+                 "(default: generate clusters)");
   fuzz.AddOption("--faults", "GLOB,...", options->faults,
                  "With your cluster: inject only the steps whose names match, such as 'cut,kill*' "
                  "(default: *)");
   AddProgramOptions(fuzz, options->program);
-  fuzz.AddOption(
-      "--corpus", takes::kDirectory, options->corpus,
-      "Directory of cases that showed new behaviour; it is read at the start, and extended");
+  fuzz.AddOption("--corpus", takes::kDirectory, options->corpus,
+                 "Run the cases in this directory first, and save cases with new coverage there");
   fuzz.AddOption("--expectations", takes::kInputFile, options->program.expectations.file,
-                 "What is expected of every run, and known findings");
+                 "Conditions that every run must meet, and known findings");
   DeclareFuzzRules(fuzz);
   fuzz.SetFooter(
       "The same seed and the same corpus give the same runs.\n\n"

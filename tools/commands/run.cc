@@ -119,17 +119,18 @@ std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& re
   ReadNotes(run.notes, /*end_ns=*/-1, outcome);
   for (const HandleMisuse& misuse : outcome.misuses) AddIfNew(misuse.sentence, notes);
   if (options.dump_keys && !DecodeKeys(run.encoded_keys))
-    notes.emplace_back("--dump-keys: the keys are not known: the program was ended from outside");
+    notes.emplace_back(
+        "--dump-keys: the keys are unknown, because the program was terminated from outside");
   if (run.missed_events) {
     notes.emplace_back(
-        "the program tracks keys, but never read an event: it must call cmap_dispatch when the "
-        "descriptor of cmap_fd_get is ready");
+        "the program tracks keys, but never read an event; call cmap_dispatch when the descriptor "
+        "from cmap_fd_get is readable");
   }
   std::string services;
   for (const std::string& name : run.refused) AddListed(services, name);
   if (!services.empty()) {
-    notes.push_back("the program was refused corosync's " + services +
-                    ": of corosync's services only cmap is simulated; --corosync gives it all");
+    notes.push_back("the program tried to use corosync's " + services +
+                    ", but only CMAP is simulated; use --corosync to get all services");
   }
   if (run.connections_left > 0) {
     notes.push_back(std::to_string(run.connections_left) +
@@ -166,7 +167,7 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
     for (const std::string& line : watch.threads()) Inform("cmapsim:   " + line);
   }
   if (!crash.frames.empty() && run.ending.kind != EndingKind::kCrash)
-    Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " has crashed:");
+    Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " crashed:");
   for (const std::string& line : LinesOf(crash)) Inform("cmapsim:   " + line);
   for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
@@ -189,12 +190,12 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
   if (!printed) return FailWith(printed.error());
   if (!review.missed.empty()) {
     return FailWith(options.plan +
-                    ": a part of the plan was not tested; correct each fault or step above, or "
-                    "give it `optional: true`");
+                    ": part of the plan was not tested; fix each fault or step above, or mark it "
+                    "`optional: true`");
   }
   const bool has_finding = status == kFinding && !options.pass_status;
   if (options.strict && !notes.empty() && !has_finding) {
-    return FailWith("--strict: the notes above make the status 2");
+    return FailWith("--strict: exiting with status 2 because of the notes above");
   }
   return status;
 }
@@ -205,10 +206,9 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
   const auto takes = TakesPreload(program);
   if (!takes) return FailWith(program + " " + takes.error());
   if (!*takes && !is_wrapper)
-    return FailWith(
-        program +
-        " is statically linked, and cmapsim gives tests their worlds by a library; link "
-        "it dynamically");
+    return FailWith(program +
+                    " is statically linked, but cmapsim must preload a library to run its tests; "
+                    "link it dynamically");
   const auto preload = FindTestHost();
   if (!preload) return FailWith(preload.error());
   TestProgram tests = {.preload = *preload,
@@ -244,7 +244,7 @@ std::optional<int> RunProgram(const RunOptions& options, const Plan& plan, const
   }
   if (std::error_code error; !options.trace.empty() && options.trace == options.world_log &&
                              !std::filesystem::is_other(options.trace, error)) {
-    return FailWith("--trace and --world-log name one file; expected one for each");
+    return FailWith("--trace and --world-log name the same file; use different files");
   }
   const auto earlier = options.same_as.empty() ? std::string() : ReadWorldLog(options.same_as);
   if (!earlier) return FailWith("--same-as=" + options.same_as + ": " + earlier.error());
@@ -277,7 +277,7 @@ std::optional<int> RunProgram(const RunOptions& options, const Plan& plan, const
   }
   const int status = ReportEndOfRun(options, plan, *ended, *world, watch);
   if (ended->corosync_failed) {
-    return FailWith("corosync itself failed during the run, as said above");
+    return FailWith("corosync itself failed during the run; see the messages above");
   }
   const std::string differs = options.same_as.empty() ? "" : FirstDifference(*earlier, ended->log);
   return differs.empty() ? status : FailWith("--same-as=" + options.same_as + ": " + differs);
@@ -302,8 +302,8 @@ int Run(const CommandLine& line, RunOptions options) {
       return FailWith(kept.error());
     if (const auto status = RunProgram(options, *plan, *bounds, *variables)) return *status;
     Inform("cmapsim: note: " + options.program.front() +
-           " has started a test program, so it starts again from its beginning, outside a world; "
-           "with --env=CMAPSIM_TESTS=1 it starts only once");
+           " started a test program, so it is restarted outside the simulation; use "
+           "--env=CMAPSIM_TESTS=1 to start it only once");
   }
   if (auto kept = line.CheckRules({{kWithTestProgram, true}}); !kept) return FailWith(kept.error());
   return RunOwnTests(options, *file, std::move(*variables), /*is_wrapper=*/!has_tests);
@@ -314,30 +314,30 @@ int Run(const CommandLine& line, RunOptions options) {
 Command AddRun(CommandLine& line) {
   auto options = std::make_shared<RunOptions>();
   CommandLine& run = line.AddSubcommand("run", "Run an unmodified program on a virtual clock");
-  run.AddOption("--plan", takes::kInputFile, options->plan,
-                "Plan with faults, initial keys, and the steps of others; - reads standard input");
-  run.AddOption("--seed", "N", options->seed, "Seed, instead of the plan's");
+  run.AddOption(
+      "--plan", takes::kInputFile, options->plan,
+      "Plan with faults, initial keys, and the steps of other clients; - reads standard input");
+  run.AddOption("--seed", "N", options->seed, "Random seed (default: the plan's seed)");
   run.AddOption("--trace", takes::kPath, options->trace,
                 "Write the trace to PATH, with interposed calls");
   run.AddFlag("--nth", options->list_calls,
-              "Number each interposed call in the trace, as `nth` of a fault counts it");
-  run.AddRepeatable("--env", "NAME=VALUE", options->variables,
-                    "Give the program this variable; NAME alone takes its value here. Repeatable");
+              "Number the interposed calls in the trace, for use as a fault's `nth`");
+  run.AddRepeatable(
+      "--env", "NAME=VALUE", options->variables,
+      "Set an environment variable; a bare NAME passes on its current value; repeatable");
   run.AddFlag("--real-time", options->real_time, "Let virtual time pass no faster than real time");
   AddBoundOptions(run, options->bounds);
   run.AddFlag("--pass-status", options->pass_status,
               "Exit with the program's status, or 128 plus the signal number after a crash");
-  run.AddFlag(
-      "--strict", options->strict,
-      "Without a finding, exit with status 2 if a note was printed, as when a setting had no "
-      "effect, or connections stayed open");
+  run.AddFlag("--strict", options->strict,
+              "Exit with status 2 if there is a note but no finding, for example if a setting had "
+              "no effect or a connection stayed open");
   AddWritableOption(run);
   run.AddFlag("--dump-keys", options->dump_keys,
-              "Print the map's keys at the end, as a plan that begins with them");
-  run.AddOption("--world-log", takes::kPath, options->world_log,
-                "Write each system call of a world to PATH");
+              "Print the final keys, in the format of a plan's initial keys");
+  run.AddOption("--world-log", takes::kPath, options->world_log, "Log every system call to PATH");
   run.AddOption("--same-as", takes::kInputFile, options->same_as,
-                "Name the first system call that differs from an earlier --world-log");
+                "Report the first system call that differs from an earlier --world-log");
   AddDebugOptions(run, options->debug);
   AddCorosyncOptions(run, options->corosync);
   run.AddOption("program", "PROGRAM ARG...", options->program,
@@ -345,7 +345,7 @@ Command AddRun(CommandLine& line) {
       .Required();
   DeclareRunRules(run);
   run.SetFooter(
-      "Standard error says how the run ended.\n\n"
+      "cmapsim reports on standard error how the run ended.\n\n"
       "Examples:\n"
       "  cmapsim run -- corosync-cmapctl\n"
       "  cmapsim run --plan=PLAN --trace=trace.txt --until=36h -- corosync-cmapctl -t test.a");

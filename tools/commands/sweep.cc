@@ -73,8 +73,8 @@ ErrorOr<std::vector<Scenario>> ChooseScenarios(const SweepCommandOptions& option
   if (!chosen.empty()) return chosen;
   const std::string hint = NearestIdHint(options.scenario, names);
   return Error(
-      "--scenario=" + options.scenario + ": no scenario fits" +
-      (hint.empty() ? "; they are named as ONE/one-pending and ALL/late-event are" : hint));
+      "--scenario=" + options.scenario + ": no scenario matches" +
+      (hint.empty() ? "; expected a name such as ONE/one-pending or ALL/late-event" : hint));
 }
 
 // Runs each plan once more without a fault, as `replay` does.
@@ -228,17 +228,16 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
   CommandLine& sweep = line.AddSubcommand(
       "sweep", "Inject every fault at every point of a program's run, or of a plan");
   sweep.SetForms({kSweepPlans, kSweepProgram, kSweepCluster,
-                  "Inject each failure of a cluster's plan at each phase of each change of "
-                  "membership"});
+                  "Inject each failure in a cluster plan at each phase of each membership change"});
   sweep.OnlyFor(kSweepPlans | kSweepCluster);
-  sweep.AddOption("file", takes::kPlan, options->plans, "Files of plans; - reads standard input");
+  sweep.AddOption("file", takes::kPlan, options->plans, "Plan files; - reads standard input");
   sweep.OnlyFor(kSweepPlans);
   sweep.AddOption("--library", takes::kInputPath, options->target.library,
-                  "Client library to test (default: the machine's libcmap.so.4)");
+                  "Client library to test (default: the installed libcmap.so.4)");
   sweep.AddOption("--scenario", "GLOB", options->scenario,
                   "Sweep the conformance scenarios whose name matches");
   sweep.AddFlag("--documented-only", options->documented_only,
-                "Inject only the errnos that the manual pages of the calls list");
+                "Inject only the errno values that each call's manual page lists");
   sweep.AddFlag("--wrong-service", options->wrong_service,
                 "Also inject faults that a correct service never causes");
   sweep.OnlyFor(kSweepPlans | kSweepProgram);
@@ -246,15 +245,15 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
                 "Also inject two faults in one run, in every ordered pair");
   sweep.AddChoice(
       "--transport", {"shm", "socket", "both"}, options->of_program.transport,
-      "Transport of libqb (default: both; a program takes one, by default the plan's or shm)");
+      "libqb transport (default: both for plans; for a program, the one in --plan, or shm)");
   sweep.AddFlag(
       "--every-point", options->of_program.every_point,
-      "For programs, and plans with more than 100 steps: include the points that repeat "
-      "others; for daemons: inject all faults, not a sample, but leave out repeated points");
+      "For programs, and plans with more than 100 steps: also test repeated fault points; for "
+      "daemons: inject all faults instead of a sample, but still skip repeated points");
   sweep.AddOption("--expectations", takes::kInputFile,
                   options->of_program.program.expectations.file,
                   "Known findings of the target (default: those of corosync 3.1); for programs: "
-                  "what is expected of every run, and known findings");
+                  "conditions that every run must meet, and known findings");
   AddSearchOptions(sweep, options->search);
   AddClusterRules(sweep);
   AddProgramSweepOptions(sweep, options->of_program);

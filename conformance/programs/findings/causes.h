@@ -68,8 +68,8 @@ struct ProgramCause : Finding {
 };
 
 inline constexpr char kUnsentReply[] =
-    "the real corosync never sends CS_ERR_TRY_AGAIN to a connected client of CMAP; the manual "
-    "pages allow it, so the finding counts";
+    "the real corosync never sends CS_ERR_TRY_AGAIN to a connected CMAP client; the finding still "
+    "counts, because the manual pages allow this reply";
 
 // Collects the findings of a search's runs, as one ProgramCause for each CauseKey.
 class CauseTable {

@@ -25,7 +25,7 @@ ProgramCause CauseInCallback(const std::string& stack, const std::string& of_oth
 TEST(ProgramCause, NamesACallThatTheStackLacksAndKeepsItsId) {
   const ProgramCause cause = CauseInCallback("libcmap.so.4+0x2678 app:main");
   EXPECT_EQ(SentenceOnInjection(cause),
-            "the plan injects its fault into cmap_get, which returns CS_ERR_LIBRARY");
+            "the fault is injected into cmap_get, which returns CS_ERR_LIBRARY");
   EXPECT_EQ(cause.id, "crash-service.process.kill");
 }
 

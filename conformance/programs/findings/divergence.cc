@@ -65,7 +65,7 @@ std::string DifferenceIn(const char* what, const std::string& usual, const std::
   std::string_view lines = difference;
   for (size_t i = 0; i < kLinesAfter && !lines.empty(); ++i)
     text += "    " + Shortened(TakeTo(lines, "\n"));
-  return text + (lines.empty() ? "" : "    ... (output.diff has all)\n");
+  return text + (lines.empty() ? "" : "    ... (see output.diff for the rest)\n");
 }
 
 }  // namespace
@@ -84,21 +84,21 @@ std::string FormatDivergence(const ProgramOutcome& baseline, const ProgramOutcom
   if (common < lines.size()) {
     const size_t before = std::min(common, kLinesBefore);
     text +=
-        "  Each line has the virtual time in ns, and a mark: > call, < return, ! callback, ~ its "
-        "end,\n"
-        "  * injected fault, @ step of the plan, = end of the run.\n"
-        "  The calls are numbered after the plan's steps, so the runs may number them "
-        "differently.\n";
+        "  Each line has the virtual time in ns and a mark: > call, < return, ! callback,\n"
+        "  ~ end of the callback, * injected fault, @ plan step, = end of the run.\n"
+        "  Call numbers continue from the plan's step numbers, so they may differ between the "
+        "runs.\n";
     if (before > 0) {
-      text += "  Both runs, with the line numbers of trace.txt:\n" +
+      text += "  Both runs, with the line numbers in trace.txt:\n" +
               Excerpt(std::span(lines).subspan(common - before, before), true);
     }
-    text += "  Then this run:\n" + Excerpt(std::span(lines).subspan(common), true) +
-            "  But the baseline run:\n" + Excerpt(std::span(usual).subspan(common), false);
+    text += "  This run continues with:\n" + Excerpt(std::span(lines).subspan(common), true) +
+            "  The baseline run continues with:\n" +
+            Excerpt(std::span(usual).subspan(common), false);
   }
   return text + DifferenceIn("Standard output", baseline.output, run.output) +
          DifferenceIn("Standard error", baseline.errors, run.errors) +
-         DifferenceIn("The system log", baseline.log, run.log) +
+         DifferenceIn("System log", baseline.log, run.log) +
          DifferenceIn("Files", baseline.files + baseline.removed, run.files + run.removed);
 }
 

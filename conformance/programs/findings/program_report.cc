@@ -93,7 +93,7 @@ std::string DisturbanceSentences(const Trial& trial) {
   std::string text;
   for (const Fault& fault : trial.faults) {
     text += "  " + FaultText(fault) + ", nth=" + std::to_string(fault.nth) +
-            "\n    This kind of fault: " + std::string(RowOf(fault.kind).sentence) + "\n";
+            "\n    Effect: " + std::string(RowOf(fault.kind).sentence) + "\n";
   }
   for (const Step& step : trial.steps) {
     text += "  " + DisturbanceText({{}, {step}}) + ", after " + FormatDuration(TimeOf(step)) + "\n";
@@ -101,10 +101,10 @@ std::string DisturbanceSentences(const Trial& trial) {
   for (const Switch& to : trial.switches) {
     text += "  Thread " + std::to_string(to.task) +
             (to.at == Switch::kAtCreation ? " runs before its pthread_create returns"
-                                          : " goes on before call " + std::to_string(to.at)) +
+                                          : " is scheduled before call " + std::to_string(to.at)) +
             ".\n";
   }
-  return text.empty() ? "  Nothing: it also happens without a fault.\n" : text;
+  return text.empty() ? "  Nothing: the finding also occurs without faults.\n" : text;
 }
 
 std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& command,
@@ -114,13 +114,13 @@ std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& com
                      "\n" + std::string(FindingKindSentence(kind)) + "\n" +
                      "In this run: " + cause.detail + ".\n\nWhat the plan injects:\n" +
                      DisturbanceSentences(cause.trial);
-  text += "This happened in " + Count(cause.runs, "run") +
-          ", with: " + ListOfFaults(cause, SIZE_MAX) + ".\n";
+  text += "The finding occurred in " + Count(cause.runs, "run") +
+          ", with these faults: " + ListOfFaults(cause, SIZE_MAX) + ".\n";
   if (cause.needs_unsent_reply) text += "Note that " + std::string(kUnsentReply) + ".\n";
   if (DisturbanceText(cause.trial) != cause.fault_in_id())
-    text += "The id names one of these, and the plan has another.\n";
+    text += "The id is named after one of these faults, but the saved plan injects another.\n";
   if (const std::string call = SentenceOnCall(cause); !call.empty())
-    text += "At the finding, " + call + ".\n";
+    text += "In this finding, " + call + ".\n";
   if (const std::string places = FormatPlaces(cause); !places.empty()) {
     text += places;
   } else {
@@ -130,14 +130,14 @@ std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& com
     if (!cause.run.where.empty()) text += "\nWhere the run ends:\n  " + cause.run.where + "\n";
   }
   if (const std::string story = FormatDivergence(cause.baseline, cause.run); !story.empty())
-    text += "\nWhere the run leaves the baseline run:\n" + story;
+    text += "\nWhere the run diverges from the baseline run:\n" + story;
   const std::string place = fs::absolute(directory).lexically_normal();
   return text + "\nOpen it in gdb:\n  " + DebugCommandFor(cause, command, directory) +
          "\n\nRepeat it:\n  " + command.cmapsim + " run" + BoundOptionsFor(cause) +
          command.run_words + " --plan=" + ShellWord((fs::path(place) / kPlanFile).string()) +
-         " -- " + command.TextAnywhere() + "\n\nAfter a change, see whether it is fixed:\n  " +
-         command.cmapsim + " sweep" + command.run_words + command.expectation_words +
-         " --again=" + ShellWord(place) + " -- " + command.TextAnywhere() + "\n";
+         " -- " + command.TextAnywhere() + "\n\nVerify a fix:\n  " + command.cmapsim + " sweep" +
+         command.run_words + command.expectation_words + " --again=" + ShellWord(place) + " -- " +
+         command.TextAnywhere() + "\n";
 }
 
 // Removes the files that WriteDirectoryOfFinding wrote, and the directory if that leaves it empty.
@@ -179,7 +179,7 @@ ErrorOr<void> WriteDirectoryOfFinding(const ProgramCause& cause, const ProgramCo
                          DiffOf(cause.baseline.errors, cause.run.errors) +
                          (kept(cause.baseline) == kept(cause.run)
                               ? ""
-                              : "--- without the fault, its files and its log\n+++ with it\n" +
+                              : "--- without the fault, files and syslog\n+++ with it\n" +
                                     DiffOf(kept(cause.baseline), kept(cause.run))),
                      kMostOutput)},
       {kTraceFile, WithoutMiddle(cause.run.trace, kMostTrace)}};
@@ -308,14 +308,15 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
     if (const std::string into = SentenceOnInjection(cause); !into.empty())
       text += "  " + into + "\n";
     if (const std::string call = SentenceOnCall(cause); !call.empty()) text += "  " + call + "\n";
-    text += "  with " + ListOfFaults(cause) + "\n";
+    text += "  found with " + ListOfFaults(cause) + "\n";
     if (cause.needs_unsent_reply) text += "  " + std::string(kUnsentReply) + "\n";
     for (const ProcessStack* const place : {WhereInjected(cause), wrong}) {
       const std::string advice = place == nullptr ? "" : place->stack.advice;
       if (text.find(advice) == text.npos) text += "  " + advice + "\n";
     }
     text += cause.path.empty()
-                ? "  its plan, which could not be written:\n" + FormatGeneratedPlan(cause.plan)
+                ? "  the plan could not be saved, so it is printed here:\n" +
+                      FormatGeneratedPlan(cause.plan)
                 : "  " + cause.path + "\n  debug: " + DebugCommandFor(cause, command, cause.path) +
                       "\n";
   }
@@ -342,7 +343,8 @@ std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
 ErrorOr<void> WriteDegradedRuns(const std::string& directory, const DegradedRuns& runs) {
   for (const auto& [state, one] : runs) {
     const std::string path = directory + "/" + FileNameOf(state);
-    const std::string text = "In a cluster " + state + ", it ends " + HowItEnds(one.plan, one.run) +
+    const std::string text = "In a cluster " + state + ", the program " +
+                             HowItEnds(one.plan, one.run) +
                              ".\n--- standard output, files and log\n" + OutputAndFilesOf(one.run) +
                              "--- standard error\n" + one.run.errors;
     auto written = WriteFindingFile(path + ".txt", WithoutMiddle(text, kMostOutput));

@@ -112,8 +112,8 @@ void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reprod
 }
 
 std::string NoteOnUnrepeatedCause(const ProgramCause& cause) {
-  return "left out, because a second run with " + DisturbanceText(cause.trial) +
-         " did not show it: " + std::string(FindingKindName(cause.finding.kind)) + ", " +
+  return "ignored a finding that a second run with " + DisturbanceText(cause.trial) +
+         " did not reproduce: " + std::string(FindingKindName(cause.finding.kind)) + ", " +
          cause.detail;
 }
 

@@ -51,8 +51,8 @@ WrongLine PlaceOfDefect(const ProgramCause& cause) {
   if (EndsAtPlaceOfDefect(kind) && kind != kCrash && !exits && places.end)
     return {&*places.end, kind == kNoEnd || kind == kWaits ? "waits" : "loops"};
   if (IsInOwnCode(places.call))
-    return {&*places.call, kind == kNoEnd ? "waits" : "makes the wrong call"};
-  if (IsInOwnCode(places.output)) return {&*places.output, "prints that"};
+    return {&*places.call, kind == kNoEnd ? "waits" : "makes the invalid call"};
+  if (IsInOwnCode(places.output)) return {&*places.output, "prints that line"};
   if (IsInOwnCode(places.next)) return {&*places.next, "makes its next call"};
   if (IsInOwnCode(places.end)) return {&*places.end, exits ? "exits" : "waits"};
   const ProcessStack* const injected = WhereInjected(cause);
@@ -176,7 +176,7 @@ std::string TextOfPlace(const ProcessStack* place) {
 
 std::string SentenceOnInjection(const ProgramCause& cause) {
   if (cause.trial.faults.empty()) return {};
-  const std::string begin = "the plan injects its fault into ";
+  const std::string begin = "the fault is injected into ";
   if (cause.site.function.empty()) {
     const LibcCall call = cause.trial.faults[0].call;
     return call == LibcCall::kCount ? "" : begin + std::string(LibcCallName(call));
@@ -219,11 +219,13 @@ std::string SentenceOnCall(const ProgramCause& cause) {
     return one.end_line >= line && (one.op != Op::kDispatch || one.Failed());
   });
   // Name no call for a start with other keys, because the runs then differ before any call.
-  std::string text =
-      call == calls.end() || IsOtherStart(cause.trial) ? "" : "the call is " + TextOfCall(*call);
+  std::string text = call == calls.end() || IsOtherStart(cause.trial)
+                         ? ""
+                         : "the affected call is " + TextOfCall(*call);
   for (const ProcessStack* const place : {injected, WhereWrong(cause)}) {
     if (place != nullptr && !place->command.empty())
-      return text + (text.empty() ? "the command is " : ", in the command ") + place->command;
+      return text + (text.empty() ? "the affected command is " : ", in the command ") +
+             place->command;
   }
   return text;
 }
@@ -235,13 +237,13 @@ std::string FormatPlaces(const ProgramCause& cause) {
     if (!text.ends_with(section)) text += section;
   }
   if (cause.places.faults.empty() && cause.places.line)
-    text += FormatStackSection("Where the program is when the run leaves the baseline",
+    text += FormatStackSection("Where the program is when the run diverges from the baseline run",
                                *cause.places.line);
   const ProcessStack* const wrong = WhereWrong(cause);
   if (!TextOfPlace(wrong).empty() && wrong != WhereInjected(cause))
-    text += FormatStackSection("Where it " + PlaceOfDefect(cause).verb, *wrong);
+    text += FormatStackSection("Where the program " + PlaceOfDefect(cause).verb, *wrong);
   const std::string threads = FormatThreads(cause);
-  return threads.empty() ? text : text + "\nWhat each thread does:\n" + threads;
+  return threads.empty() ? text : text + "\nWhat each thread is doing:\n" + threads;
 }
 
 std::string FormatThreads(const ProgramCause& cause) {

@@ -58,8 +58,8 @@ bool HasValue(std::string_view shown, const std::string& wanted) {
 std::string WhyKeyIsWrong(const ExpectedKey& expected, const ProgramOutcome& run) {
   const std::string_view value = ValueIn(run.keys, KeyText(expected.key));
   if (!value.empty() && HasValue(value, expected.value)) return {};
-  return "key " + expected.key + " is " + std::string(value.empty() ? "not in the map" : value) +
-         " at its end, expected " + expected.value;
+  return "key " + expected.key + " is " + std::string(value.empty() ? "missing" : value) +
+         " at the end of the run; expected " + expected.value;
 }
 
 void AppendSentence(std::string& text, const std::string& sentence) {
@@ -133,7 +133,7 @@ std::string FailedCheckOfUnfinishedRun(const Baseline& baseline, const Trial& tr
 std::string NotAsExpected(const ProgramExpectations& expected, const ProgramOutcome& run) {
   std::string text;
   for (const ExpectedLine& line : expected.output) {
-    if (!IsPrinted(line, run)) AppendSentence(text, "no line that it prints matches " + line.text);
+    if (!IsPrinted(line, run)) AppendSentence(text, "no line of output matches " + line.text);
   }
   if (!run.keys.empty()) {
     for (const ExpectedKey& key : expected.keys) AppendSentence(text, WhyKeyIsWrong(key, run));
@@ -144,8 +144,8 @@ std::string NotAsExpected(const ProgramExpectations& expected, const ProgramOutc
 
 std::string ExitsText(const std::vector<int>& exits) {
   std::string text;
-  for (const int status : exits) AddListed(text, "exit " + std::to_string(status), " or ");
-  return text;
+  for (const int status : exits) AddListed(text, std::to_string(status), " or ");
+  return "status " + text;
 }
 
 MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
@@ -161,8 +161,8 @@ MaybeFinding JudgeExpected(const Baseline& baseline, const Trial& trial, const P
   expected.keys = KeysOfProgram(baseline, trial, run, control_runs);
   std::string text = NotAsExpected(expected, run);
   if (!same && !expected.exits.empty() && !IsListed(run.ending.status, expected.exits)) {
-    text = "it ends " + HowItEnds(baseline.plan, run) + ", expected " + ExitsText(expected.exits) +
-           (text.empty() ? "" : "; ") + text;
+    text = "the program " + HowItEnds(baseline.plan, run) + "; expected " +
+           ExitsText(expected.exits) + (text.empty() ? "" : "; ") + text;
   }
   if (text.empty()) return {};
   return ProgramFinding{FindingKind::kUnexpected, std::move(text)};

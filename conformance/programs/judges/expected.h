@@ -40,7 +40,7 @@ struct ProgramExpectations {
 [[nodiscard]] std::string NotAsExpected(const ProgramExpectations& expected,
                                         const ProgramOutcome& run);
 
-// Formats exit statuses for a message: "exit 0 or exit 3".
+// Formats exit statuses for a message: "status 0 or 3".
 [[nodiscard]] std::string ExitsText(const std::vector<int>& exits);
 
 }  // namespace programs

@@ -9,6 +9,7 @@
 #include "conformance/programs/judges/library_fault.h"
 #include "conformance/programs/runs/daemon_life.h"
 #include "conformance/programs/runs/lines.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/daemon_trials.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
@@ -74,9 +75,9 @@ class DaemonJudge {
     constexpr Nanos kTimesAsLong = 10;  // times the baseline run's processor time
     const Nanos worked_ns = life_.CensusAt(INT64_MAX).worked_ns;
     if (worked_ns < kLong + kTimesAsLong * usual_.CensusAt(INT64_MAX).worked_ns) return {};
-    return ProgramFinding{FindingKind::kSpins,
-                          "it makes calls for " + RoundedToSeconds(worked_ns) + " without a wait",
-                          "busy"};
+    return ProgramFinding{
+        FindingKind::kSpins,
+        "the program makes calls for " + RoundedToSeconds(worked_ns) + " without waiting", "busy"};
   }
 
   [[nodiscard]] MaybeFinding JudgeRetries() const {
@@ -93,7 +94,8 @@ class DaemonJudge {
     for (const Outage& outage : outages) {
       if (const int64_t forks = MostInASecond(life_.forks, outage);
           forks > kMany + 2 * usual_forks) {
-        return found("it starts " + std::to_string(forks) + " processes within a second", "forks");
+        return found("the program starts " + std::to_string(forks) + " processes within a second",
+                     "forks");
       }
       // Require growth over three periods, so that a program that only begins late is not blamed.
       const Nanos part_ns = (outage.end_ns - outage.begin_ns) / 3;
@@ -102,13 +104,16 @@ class DaemonJudge {
         parts.push_back({outage.begin_ns + i * part_ns, outage.begin_ns + (i + 1) * part_ns});
       }
       if (const std::string tries = TextOfGrowingTries(parts, kMany); !tries.empty()) {
-        return found("it tries to connect " + tries + " times, each " + RoundedToSeconds(part_ns),
+        return found("the program tries to connect " + tries +
+                         " times in three successive periods of " + RoundedToSeconds(part_ns),
                      "tries");
       }
     }
     constexpr int64_t kSome = 9;
     if (const std::string tries = TextOfGrowingTries(outages, kSome); !tries.empty()) {
-      return found("in outages of one length it tries to connect " + tries + " times", "tries");
+      return found("the program tries to connect " + tries +
+                       " times in three successive outages of equal length",
+                   "tries");
     }
     return {};
   }
@@ -135,8 +140,8 @@ class DaemonJudge {
     const ServiceUse& use = *life_.unasked;
     return ProgramFinding{
         FindingKind::kGivesUp,
-        "a synchronisation refuses " + use.request + " with CS_ERR_TRY_AGAIN, and " + use.program +
-            (census_.alive.contains(use.program) ? " goes on" : " ends") + " without another try",
+        use.request + " returns CS_ERR_TRY_AGAIN while corosync synchronises, and " + use.program +
+            (census_.alive.contains(use.program) ? " continues" : " exits") + " without retrying",
         use.program + " " + use.request};
   }
 
@@ -151,10 +156,10 @@ class DaemonJudge {
       if (!usual.alive.contains(*name)) names += (names.empty() ? "" : ", ") + *name;
     }
     if (names.empty()) return {};
-    return ProgramFinding{
-        FindingKind::kOrphans,
-        "it loses corosync and ends as " + run_.ending.text + ", but these keep running: " + names,
-        "children"};
+    return ProgramFinding{FindingKind::kOrphans,
+                          "after losing corosync, the program " + HowItEnds(plan_, run_) +
+                              ", but leaves these processes running: " + names,
+                          "children"};
   }
 
   // After a short outage a daemon may have new connections before it notices the loss of the old.
@@ -170,25 +175,26 @@ class DaemonJudge {
     };
     if (trial_.faults.empty() && !trial_.steps.empty() &&
         std::ranges::all_of(trial_.steps, of_peer)) {
-      return ProgramFinding{FindingKind::kStopped,
-                            "it ends as " + run_.ending.text + " when another client comes or goes",
-                            "ends"};
+      return ProgramFinding{
+          FindingKind::kStopped,
+          "the program " + HowItEnds(plan_, run_) + " when another client connects or disconnects",
+          "ends"};
     }
     const auto is_back = [this](const auto& asked) { return asked.second > life_.back_ns; };
     if (!life_.deaths.empty() && life_.lost_ns < life_.back_ns &&
         life_.CensusAt(life_.back_ns - kMillisecond).has_first && OutageWasLong() &&
         DisturbanceEnd(baseline_, trial_, run_) <= life_.back_ns &&
         std::ranges::any_of(life_.asked, is_back)) {
-      return ProgramFinding{
-          FindingKind::kNoRecovery,
-          "it waits until corosync is back, connects, and then ends as " + run_.ending.text,
-          "ends later"};
+      return ProgramFinding{FindingKind::kNoRecovery,
+                            "the program waits until corosync is back, reconnects, and then " +
+                                HowItEnds(plan_, run_),
+                            "ends later"};
     }
     if (run_.ending.status != 0 || life_.lost_ns < 0) return {};
-    return ProgramFinding{
-        FindingKind::kNoRecovery,
-        "it loses corosync and ends with status 0, so that no supervisor starts it again",
-        "status 0"};
+    return ProgramFinding{FindingKind::kNoRecovery,
+                          "the program exits with status 0 after losing corosync, so a supervisor "
+                          "would not restart it",
+                          "status 0"};
   }
 
   // Whether the loss of this use is the daemon's doing. A script need not start its child again.
@@ -215,7 +221,8 @@ class DaemonJudge {
       const bool polls = TimeOfLastRequest(life_, use) > (over_ns + signal_ns_) / 2 &&
                          TimeOfLastRequest(usual_, use) < calm_ns;
       if (polls || (forgets && use.service == "cmap")) continue;
-      return {use.program + " is without its " + use.request, use.program + " " + use.service};
+      return {use.program + " has not repeated its " + use.request + " request",
+              use.program + " " + use.service};
     }
     const DaemonSummary before_changes =
         SummariseDaemon(baseline_.run.trace, baseline_.signal_ns - kLastChanges);
@@ -228,7 +235,7 @@ class DaemonJudge {
       if (last_ns < calm_ns || TimeOfLastRequest(life_, use) >= over_ns || !MustRestoreUse(use))
         continue;
       if (!RepeatsRequestInBaseline(use, last_ns)) continue;
-      return {use.program + " does not ask " + use.service + " any more",
+      return {use.program + " no longer sends requests to the " + use.service + " service",
               use.program + " " + use.service};
     }
     const bool hears =
@@ -237,7 +244,7 @@ class DaemonJudge {
         life_.events.lower_bound(signal_ns_ - kLastChanges) == life_.events.end() &&
         std::ranges::all_of(usual_.held,
                             [&](auto& one) { return life_.held.contains(one.first); })) {
-      return {"it does not notice a change of a key that it tracks", "events"};
+      return {"the program misses a change of a key that it tracks", "events"};
     }
     return {};
   }
@@ -288,7 +295,7 @@ class DaemonJudge {
     constexpr Nanos kMinute = 60 * kSecond;
     return ProgramFinding{lost ? FindingKind::kNoRecovery : FindingKind::kStopped,
                           RoundedToSeconds((signal_ns_ - over_ns + kSecond) / kMinute * kMinute) +
-                              (lost ? " after corosync is back, " : " later, ") + lack,
+                              (lost ? " after corosync is back, " : " after the fault, ") + lack,
                           std::move(place)};
   }
 
@@ -321,19 +328,19 @@ class DaemonJudge {
     }
     const auto run = runner_.Run(PlanOf(baseline_, dead));
     if (!run || 4 * signs(SummariseDaemon(run->trace, signal_ns_)) > sent) return {};
-    return ProgramFinding{FindingKind::kVouches,
-                          "while corosync stands still for " + RoundedToSeconds(stands_ns) +
-                              ", it sends " + std::to_string(sent) +
-                              " heartbeats, but stops them when corosync is dead",
-                          "standstill"};
+    return ProgramFinding{
+        FindingKind::kVouches,
+        "the program sends " + std::to_string(sent) + " heartbeats while corosync is frozen for " +
+            RoundedToSeconds(stands_ns) + ", although it stops sending them when corosync is dead",
+        "standstill"};
   }
 
   [[nodiscard]] MaybeFinding JudgeDescriptors() const {
     constexpr int64_t kMany = 10;
     if (life_.connections > kMany + 2 * usual_.connections) {
       return ProgramFinding{FindingKind::kLeftOpen,
-                            "it connects again and again, and has " +
-                                Count(life_.connections, "connection") + " in the end, not " +
+                            "the program keeps reconnecting, and ends with " +
+                                Count(life_.connections, "connection") + " instead of " +
                                 std::to_string(usual_.connections),
                             "connections"};
     }
@@ -345,8 +352,8 @@ class DaemonJudge {
     const auto left = open(run_);
     if (outages < 3 || !usual || !left || *left - *usual < outages) return {};
     return ProgramFinding{FindingKind::kLeftOpen,
-                          "after " + std::to_string(outages) + " outages it has " +
-                              std::to_string(*left - *usual) + " descriptors more",
+                          "the program leaks " + std::to_string(*left - *usual) +
+                              " descriptors in " + std::to_string(outages) + " outages",
                           "descriptors"};
   }
 

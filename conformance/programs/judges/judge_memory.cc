@@ -79,7 +79,8 @@ MaybeFinding JudgeLeaks(const Baseline& baseline, const ProgramOutcome& run) {
   const std::string_view printed = PrintedSummaryOfLeaks(run.errors);
   if (!run.leaks.empty() || printed.empty() || !PrintedSummaryOfLeaks(baseline.run.errors).empty())
     return of_library;
-  return ProgramFinding{FindingKind::kLeaks, "it prints " + QuotedLine(std::string(printed))};
+  return ProgramFinding{FindingKind::kLeaks,
+                        "the program prints " + QuotedLine(std::string(printed))};
 }
 
 MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
@@ -104,7 +105,8 @@ MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
     return {};
   }
   return WrongAnswer(
-      "it has no memory for an event, reports no error, and " + TextOfOmission(baseline, lacking),
+      "an allocation fails while the program handles an event; it reports no error, and " +
+          TextOfOmission(baseline, lacking),
       "dropped");
 }
 
@@ -113,8 +115,9 @@ MaybeFinding JudgeMemoryGrowth(const Baseline& baseline, const Trial& trial,
   const int64_t times = Repetitions(trial);
   const int64_t more = run.blocks - baseline.run.blocks;
   if (run.ending != baseline.run.ending || more < times) return {};
-  return ProgramFinding{FindingKind::kGrows, "it ends with " + std::to_string(more) +
-                                                 " more blocks of memory than without them"};
+  return ProgramFinding{FindingKind::kGrows,
+                        "the program ends with " + std::to_string(more) +
+                            " more allocated blocks of memory than in the baseline run"};
 }
 
 }  // namespace programs

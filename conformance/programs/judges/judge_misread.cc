@@ -107,9 +107,10 @@ MaybeFinding JudgeReusedBuffer(const Baseline& baseline) {
     if (std::find(texts.begin(), texts.end(), mixed) != texts.end()) continue;
     for (const auto& [line, count] : baseline.lines) {
       if (!HasAsWord(line, {}, mixed)) continue;
-      return WrongAnswer("it prints " + QuotedLine(line) + " for the value \"" + text +
-                             "\": a string of cmap_get or of a callback need not end with a zero",
-                         "shown", line);
+      return WrongAnswer(
+          "the program prints " + QuotedLine(line) + " for the value \"" + text +
+              "\": strings from cmap_get or a callback are not always null-terminated",
+          "shown", line);
     }
   }
   return {};
@@ -151,9 +152,9 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
       if (CountOf(baseline.lines, old->first) < 2) continue;
       // Skip a line that does not depend on the map, because it has the old value only by chance.
       if (!baseline.statements.DependsOnMap(old->first)) continue;
-      return WrongAnswer("it prints " + QuotedLine(old->first) + " again when " + response.key +
-                             " changes from " + TextOfValue(*before) + " to " +
-                             TextOfValue(*step.value) + ": that is the old value",
+      return WrongAnswer("the program prints " + QuotedLine(old->first) + " again when " +
+                             response.key + " changes from " + TextOfValue(*before) + " to " +
+                             TextOfValue(*step.value) + ", so it shows the old value",
                          "shown", old->first);
     }
   }
@@ -173,8 +174,8 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
       // Report only a line that shows the old value, and that the baseline run has printed too.
       if (baseline.lines.count(line) == 0 || !HasAsWord(line, *surprise.key, text)) continue;
       return WrongAnswer(
-          "it prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted", {},
-          line);
+          "the program prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted",
+          {}, line);
     }
     return {};
   }
@@ -182,7 +183,8 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
   for (const std::string& number : BytesReadAsNumbers(surprise.value->bytes)) {
     for (const std::string& line : added) {
       if (!HasAsWord(line, *surprise.key, number)) continue;
-      return WrongAnswer("it takes a string for a number and prints " + QuotedLine(line), {}, line);
+      return WrongAnswer(
+          "the program misreads a string as a number, and prints " + QuotedLine(line), {}, line);
     }
   }
   return {};

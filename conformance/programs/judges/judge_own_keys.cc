@@ -135,11 +135,11 @@ MaybeFinding JudgeForgottenKey(const Baseline& baseline, const Trial& trial,
       return EffectOf(call.op) == OpEffect::kSets && call.key == key && call.begin_ns >= lost_ns;
     });
     if (sets) continue;
-    return ProgramFinding{FindingKind::kLostChange,
-                          "it connects again when corosync has come back with an empty map, but "
-                          "does not set " +
-                              KeyText(key) + " again",
-                          "forgotten"};
+    return ProgramFinding{
+        FindingKind::kLostChange,
+        "the program reconnects after corosync restarts with an empty map, but does not set " +
+            KeyText(key) + " again",
+        "forgotten"};
   }
   return {};
 }
@@ -162,9 +162,9 @@ MaybeFinding JudgeUnrestoredKey(const Baseline& baseline, const Trial& trial,
     const bool surprised = std::ranges::any_of(
         trial.steps, [&key = key](const Step& step) { return step.key == key; });
     if (surprised) continue;
-    std::string text = "it ends " + HowItEnds(baseline.plan, run);
-    text.append(" and leaves ").append(name).append(" at ").append(value);
-    text += ", which it sets only while it works: restore it after an error, too";
+    std::string text = "the program " + HowItEnds(baseline.plan, run);
+    text.append(" and leaves ").append(name).append(" set to ").append(value);
+    text += "; that value is meant to be temporary, so restore the key after an error too";
     return ProgramFinding{FindingKind::kLostChange, std::move(text), "undone " + name};
   }
   return {};

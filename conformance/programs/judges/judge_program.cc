@@ -107,7 +107,8 @@ class OutcomeJudge {
   MaybeFinding JudgeDaemonEnding() {
     // A daemon's run lasts only minutes, so a full trace means that it spins.
     if (run_.ending.limit == RunLimit::kTrace) {
-      return ProgramFinding{FindingKind::kSpins, "its calls fill the trace"};
+      return ProgramFinding{FindingKind::kSpins,
+                            "the program makes so many calls that the trace is full"};
     }
     if (run_.trace.find(" reboots=1") != std::string::npos) return {};
     // Waiting is no finding if a stopped corosync holds the daemon up, or after a signal, because
@@ -128,20 +129,21 @@ class OutcomeJudge {
       if (meaning_.exhausts && AbortsWithMessage(run_.crashed)) return {};
       return ProgramFinding{
           FindingKind::kCrash,
-          "one of its processes ends by " + SignalName(run_.crashed) + TextOfEndingPlace()};
+          "a child process is killed by " + SignalName(run_.crashed) + TextOfEndingPlace()};
     }
     switch (run_.ending.kind) {
       case EndingKind::kCrash:
         return JudgeCrash();
       case EndingKind::kHang:
-        return ProgramFinding{FindingKind::kHang, "it stops making calls" + TextOfEndingPlace()};
+        return ProgramFinding{FindingKind::kHang,
+                              "the program stops making calls" + TextOfEndingPlace()};
       case EndingKind::kLivelock:
         return ProgramFinding{FindingKind::kSpins,
-                              "it makes calls without end" + TextOfEndingPlace()};
+                              "the program makes calls in an endless loop" + TextOfEndingPlace()};
       case EndingKind::kLimit:
         return ProgramFinding{
             run_.ending.limit == RunLimit::kProcesses ? FindingKind::kForks : FindingKind::kFloods,
-            "it ends as " + run_.ending.text};
+            "the program exceeds a limit, so the run ends with \"" + run_.ending.text + "\""};
       case EndingKind::kDeadlock:
       case EndingKind::kStall:
       case EndingKind::kUntil:
@@ -165,14 +167,14 @@ class OutcomeJudge {
     const bool lacks = std::ranges::any_of(trial_.faults, Exhausts);
     if (lacks && AbortsWithMessage(run_.ending.signal)) return {};
     const std::string how = HowItEnds(baseline_.plan, run_);
-    std::string detail =
-        (how.ends_with(run_.ending.text) ? run_.ending.text
-                                         : "its handler is missing, so it ends " + how) +
-        TextOfEndingPlace();
+    std::string detail = (how.find(run_.ending.text) != how.npos
+                              ? run_.ending.text
+                              : "the program has no signal handler installed, so it " + how) +
+                         TextOfEndingPlace();
     if (FreesDanglingString()) {
       detail +=
-          ": it frees the pointer that a failed cmap_get_string left, which libcmap has freed "
-          "already; forget the pointer after an error";
+          ": double free of the pointer from a failed cmap_get_string, which libcmap has already "
+          "freed; do not use the pointer after an error";
     }
     return ProgramFinding{FindingKind::kCrash, std::move(detail)};
   }
@@ -202,12 +204,12 @@ class OutcomeJudge {
       if (line.mark == '>' && !handle.empty()) {
         if (finalized.contains(handle)) {
           const std::string function = "cmap_" + std::string(line.Word(1));
-          return ProgramFinding{
-              .kind = FindingKind::kMisuses,
-              .detail = "it calls " + function + " with a handle that it has finalized before",
-              .place = function,
-              .line = number,
-              .earlier_line = finalized[handle]};
+          return ProgramFinding{.kind = FindingKind::kMisuses,
+                                .detail = "the program calls " + function +
+                                          " with a handle that was already finalized",
+                                .place = function,
+                                .line = number,
+                                .earlier_line = finalized[handle]};
         }
         if (line.Word(1) == "finalize") open[line.Word(0)] = {handle, number};
       } else if (line.mark == '<' && line.Word(1) == "CS_OK") {
@@ -244,7 +246,8 @@ class OutcomeJudge {
     if (lasts && !signalled && run_.ending.kind != EndingKind::kDeadlock) return {};
     return ProgramFinding{
         signalled ? FindingKind::kNoEnd : FindingKind::kWaits,
-        (signalled ? "it survives " + LastSignalName(baseline_.plan) + ": " : "it never ends: ") +
+        (signalled ? "the program keeps running after " + LastSignalName(baseline_.plan) + ": "
+                   : "the program never exits: ") +
             run_.ending.text + TextOfEndingPlace()};
   }
 
@@ -323,8 +326,8 @@ class OutcomeJudge {
     for (const auto& [line, count] : baseline_.lines) {
       const int64_t times = output_[line];
       if (times <= count || !baseline_.statements.DependsOnMap(line)) continue;
-      return WrongAnswer("it reports no error, but prints " + QuotedLine(line) + " " +
-                             Count(times, "time") + ", not " + std::to_string(count),
+      return WrongAnswer("the program reports no error, but prints " + QuotedLine(line) + " " +
+                             Count(times, "time") + " instead of " + std::to_string(count),
                          {}, line);
     }
     return {};
@@ -355,9 +358,10 @@ class OutcomeJudge {
       if (!line.ends_with(kEmpty)) continue;
       const std::string name = line.substr(0, line.size() - kEmpty.size());
       if (("\n" + baseline_.run.files).find("\n" + name + ": ") == std::string::npos) continue;
-      return ProgramFinding{FindingKind::kEmptied,
-                            TextOfEnding() + " and leaves " + name +
-                                " empty: it opened the file before it had the new content"};
+      return ProgramFinding{
+          FindingKind::kEmptied,
+          TextOfEnding() + " and leaves " + name +
+              " empty, because it truncated the file before it had the new content"};
     }
     return {};
   }
@@ -378,9 +382,9 @@ class OutcomeJudge {
              IsKeyChangedMeanwhile(line);
     });
     if (lacking.empty()) return {};
-    return ProgramFinding{
-        FindingKind::kLostChange,
-        TextOfEnding() + " and reports no error, but the map lacks: " + QuotedLines(lacking)};
+    return ProgramFinding{FindingKind::kLostChange,
+                          TextOfEnding() + " and reports no error, but the map does not contain " +
+                              QuotedLines(lacking)};
   }
 
   // Tells whether another client changes the key of a line of the map while the program is late.
@@ -424,8 +428,8 @@ class OutcomeJudge {
       if (owed == fresh.end() || *owed == line || !sets(line) || !sets(*owed)) continue;
       if (SetsKeyAfterDisturbance(line)) continue;
       return ProgramFinding{FindingKind::kLostChange,
-                            "it goes on after the error, but never sets " + *owed +
-                                ": the map still has its older value, " + line.substr(key.size())};
+                            "the program continues after the error, but never sets " + *owed +
+                                "; the key keeps its old value, " + line.substr(key.size())};
     }
     return {};
   }
@@ -471,14 +475,14 @@ class OutcomeJudge {
       // More descriptors alone are no leak: if eventfd fails, a program may open a pipe instead.
       if (name == "fds" && meaning_.exhausts && left.empty()) continue;
       const int64_t more = NumberIn(after, name).value_or(0) - NumberIn(before, name).value_or(0);
-      if (more > 0) AddListed(left, std::to_string(more) + " " + std::string(name));
+      if (more > 0) AddListed(left, Count(more, name == "fds" ? "file descriptor" : "connection"));
     }
     if (left.empty()) return {};
     return ProgramFinding{FindingKind::kLeftOpen, "leaked at exit: " + left};
   }
 
   [[nodiscard]] std::string TextOfEnding() const {
-    return "it ends " + HowItEnds(baseline_.plan, run_);
+    return "the program " + HowItEnds(baseline_.plan, run_);
   }
 
   [[nodiscard]] std::string TextOfEndingPlace() const {
@@ -522,7 +526,7 @@ bool ReportsErrorOrFailure(const Baseline& baseline, const Trial& trial,
 
 MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run) {
   if (!run.corosync_failed.empty()) {
-    return ProgramFinding{FindingKind::kCrash, "corosync itself ends with " + run.corosync_failed,
+    return ProgramFinding{FindingKind::kCrash, "corosync itself failed with " + run.corosync_failed,
                           "corosync"};
   }
   if (std::string report = SanitizerReport(run.errors); !report.empty()) {

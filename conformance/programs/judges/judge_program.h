@@ -2,7 +2,7 @@
 //
 //   if (const auto finding = JudgeProgram(baseline, trial, outcome)) {
 //     finding->kind == FindingKind::kWrongAnswer;
-//     finding->detail;    // "it ends with status 0 and says nothing, but did not print \"...\""
+//     finding->detail;    // "the program exits with status 0 and reports no error, but ..."
 //   }
 //
 // A program may report an error, by a message and an exit status that is not 0. It may print other
@@ -25,28 +25,28 @@ inline namespace programs {
 // From the worst to the least bad. Reports, file names and users' scripts contain the names.
 // clang-format off
 #define CMAPSIM_PROGRAM_FINDINGS(X)                                                                     \
-  X(kCrash,       "crash",             "A signal ends it, or a sanitizer or a traceback shows an error.") \
-  X(kWrongAnswer, "wrong answer",      "It keeps running or ends with status 0, but its output lacks, cuts or repeats what it should print, or is out of date.") \
-  X(kLostChange,  "lost change",       "It ends with status 0 and reports no error, but the service's map lacks what it should have changed.") \
-  X(kEmptied,     "emptied file",      "It reports an error, and leaves a file empty that has content otherwise.") \
-  X(kUnexpected,  "not as expected",   "A run breaks an --expect-* option or --check.")    \
-  X(kStopped,     "silently stopped",  "It does not react to a change any more.")                             \
-  X(kNoRecovery,  "cannot recover",    "The service comes back, but the program does not notice its changes any more.") \
-  X(kGivesUp,     "gives up",          "It does not repeat a request that corosync refuses while it synchronises.") \
-  X(kVouches,     "misses a standstill", "It keeps sending heartbeats while corosync is frozen.") \
-  X(kOrphans,     "children left behind", "It ends, and its children keep running.")                           \
-  X(kMultiplies,  "retries multiply",  "While something is down, it tries more and more often.")        \
-  X(kHasty,       "retries without a pause", "It gives up connecting after many attempts between which it does not wait.") \
-  X(kNoEnd,       "no end after signal", "It keeps running after the signal that ends it otherwise.")         \
-  X(kHang,        "hang",              "It computes, or sleeps, without any call.")                     \
-  X(kSpins,       "livelock",          "It makes calls without end, and waits for nothing.")            \
-  X(kFloods,      "output without end", "It prints more and more.")                                     \
-  X(kForks,       "processes without end", "It starts more and more processes.")                        \
-  X(kWaits,       "waits for ever",    "It is blocked for ever.")                                \
-  X(kMisuses,     "handle used after finalize", "It calls libcmap with a handle that it has finalized.")         \
-  X(kUnknownHandle, "unknown handle",  "It calls libcmap with a handle that no cmap_initialize has returned to it.") \
-  X(kGrows,       "memory grows",      "It leaks memory each time the same event occurs.")              \
-  X(kLeftOpen,    "left open",         "It has leaked connections, descriptors, files, iterators or trackers.") \
+  X(kCrash,       "crash",             "The program is killed by a signal, or has a sanitizer report or an uncaught programming error.") \
+  X(kWrongAnswer, "wrong answer",      "The program keeps running or exits with 0, but its output is wrong, incomplete, repeated or stale.") \
+  X(kLostChange,  "lost change",       "The program does not set, delete or restore a key as it does without faults.") \
+  X(kEmptied,     "emptied file",      "The program fails, and leaves a file empty that has content after the run without faults.") \
+  X(kUnexpected,  "not as expected",   "A run violates an --expect-* option, or fails --check.") \
+  X(kStopped,     "silently stopped",  "The program stops reacting to changes, or exits early, without reporting an error.") \
+  X(kNoRecovery,  "cannot recover",    "The program does not resume its work after the service is back.") \
+  X(kGivesUp,     "gives up",          "The program does not retry a request that corosync refuses with CS_ERR_TRY_AGAIN.") \
+  X(kVouches,     "misses a standstill", "The program keeps sending heartbeats while corosync is frozen.") \
+  X(kOrphans,     "children left behind", "The program exits after losing corosync, but leaves its child processes running.") \
+  X(kMultiplies,  "retries multiply",  "During an outage, the program retries at an increasing rate.") \
+  X(kHasty,       "retries without a pause", "The program tries to connect ten or more times without pausing, and then gives up.") \
+  X(kNoEnd,       "no end after signal", "The program keeps running after the signal that should terminate it.") \
+  X(kHang,        "hang",              "The program computes or blocks without making any call that cmapsim intercepts.") \
+  X(kSpins,       "livelock",          "The program makes calls in an endless loop, without waiting.") \
+  X(kFloods,      "output without end", "The program exceeds --output-limit, or the limit on the real time of a run.") \
+  X(kForks,       "processes without end", "The program keeps starting processes or threads until it reaches the limit.") \
+  X(kWaits,       "waits for ever",    "The program is blocked forever.") \
+  X(kMisuses,     "handle used after finalize", "The program calls libcmap with a handle that was already finalized.") \
+  X(kUnknownHandle, "unknown handle",  "The program calls libcmap with a handle that it did not get from cmap_initialize.") \
+  X(kGrows,       "memory grows",      "The program leaks memory each time the same event occurs.") \
+  X(kLeftOpen,    "left open",         "The program leaks connections, descriptors, files, iterators or trackers.") \
   X(kLeaks,       "memory leak",       "LeakSanitizer reports a leak that the run without faults does not have.")
 // clang-format on
 
@@ -58,7 +58,7 @@ enum class FindingKind : uint8_t {
 };
 [[nodiscard]] std::span<const FindingKind> AllFindingKinds();
 [[nodiscard]] std::string_view FindingKindName(FindingKind kind);
-// Returns the sentence that explains the kind to users, such as "It is blocked for ever."
+// Returns the sentence that explains the kind to users, such as "The program is blocked forever."
 [[nodiscard]] std::string_view FindingKindSentence(FindingKind kind);
 
 // What a program did wrong in one run.

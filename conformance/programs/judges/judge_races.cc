@@ -70,12 +70,11 @@ MaybeFinding JudgeReadBeforeTracking(const Baseline& baseline, const RacingChang
   const std::string& key = *moment.change().key;
   if (CouldLearnOfChange(run, moment.change())) return {};
   // The place kReadsBeforeTracks merges this finding with that of a delayed cmap_track_add.
-  return ProgramFinding{
-      baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
-      "it reads the map before it calls cmap_track_add, so that a change between the two is "
-      "lost. It never learns that " +
-          key + " is " + FormatValue(*moment.change().value),
-      kReadsBeforeTracks};
+  return ProgramFinding{baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
+                        "the program reads the map before it calls cmap_track_add, so it misses a "
+                        "change between the two calls, and never sees that " +
+                            key + " is " + FormatValue(*moment.change().value),
+                        kReadsBeforeTracks};
 }
 
 std::string TextOfRacingChange(const RacingChange& moment) {
@@ -102,14 +101,15 @@ bool IsPadded(std::string_view line, std::string_view right, std::string_view ta
 MaybeFinding JudgeChangeBetweenReads(const Baseline& baseline, const RacingChange& moment,
                                      const ProgramOutcome& run) {
   const LineCounts output = baseline.OutputLines(run);
-  const std::string when =
-      moment.calls == BetweenCalls::kLength   ? " between cmap_get for its length and for its value"
-      : moment.calls == BetweenCalls::kListed ? " after cmap_iter_next has named it"
-                                              : " between two calls of cmap_get";
+  const std::string when = moment.calls == BetweenCalls::kLength
+                               ? " between the cmap_get for its length and the one for its value"
+                           : moment.calls == BetweenCalls::kListed
+                               ? " after cmap_iter_next has listed it"
+                               : " between two calls of cmap_get";
   const auto lacking = MissingLines(LinesInBoth(baseline.lines, moment.from_start), output);
   if (!lacking.empty()) {
-    return WrongAnswer("it reports no error, but " + TextOfOmission(baseline, lacking) + " if " +
-                           TextOfRacingChange(moment) + when,
+    return WrongAnswer("the program reports no error, but " + TextOfOmission(baseline, lacking) +
+                           " if " + TextOfRacingChange(moment) + when,
                        "between");
   }
   if (moment.change().op == Op::kDelete) return {};
@@ -122,8 +122,9 @@ MaybeFinding JudgeChangeBetweenReads(const Baseline& baseline, const RacingChang
         now + moment.old_text.substr(std::min(now.size(), moment.old_text.size()));
     for (const std::string& line : odd) {
       if (line.find(mixed) == line.npos) continue;
-      return WrongAnswer("it prints " + QuotedLine(line) + " if " + TextOfRacingChange(moment) +
-                             when + ": the end of the old value is still in its buffer",
+      return WrongAnswer("the program prints " + QuotedLine(line) + " if " +
+                             TextOfRacingChange(moment) + when +
+                             ": the end of the old value is still in its buffer",
                          "between", line);
     }
     return {};
@@ -132,18 +133,20 @@ MaybeFinding JudgeChangeBetweenReads(const Baseline& baseline, const RacingChang
   for (const std::string& line : odd) {
     const auto pads = [&](const std::string& right) { return IsPadded(line, right, tail); };
     if (line.find(now) == line.npos || std::ranges::none_of(after, pads)) continue;
-    return WrongAnswer("it prints more bytes than the value has if " + TextOfRacingChange(moment) +
-                           when + ": take the length that comes with the value",
+    return WrongAnswer("the program prints bytes beyond the end of the value if " +
+                           TextOfRacingChange(moment) + when +
+                           "; use the length that is returned with the value",
                        "between");
   }
   if (before.empty() || after.empty() || HasAnyOfLines(output, before) ||
       HasAnyOfLines(output, after))
     return {};
   return WrongAnswer(
-      (odd.empty() ? "it reports no error, but prints " + *moment.change().key +
-                         " neither as it was nor as it is"
-                   : "it prints " + QuotedLine(odd.front()) +
-                         ", which is right neither for the old value nor for the new one") +
+      (odd.empty()
+           ? "the program reports no error, but prints neither the old nor the new value of " +
+                 *moment.change().key
+           : "the program prints " + QuotedLine(odd.front()) +
+                 ", which matches neither the old nor the new value") +
           ", if " + TextOfRacingChange(moment) + when,
       "between", odd.empty() ? "" : odd.front());
 }
@@ -179,9 +182,9 @@ MaybeFinding JudgeLongerKeyName(const Baseline& baseline, const RacingChange& mo
   for (const std::string& line : MissingLines(moment.from_start, quiet)) {
     if (!IsListed(line, added)) continue;
     if (line.find(value) == line.npos) continue;
-    return WrongAnswer("it takes " + *moment.change().key + " for " + moment.old_text +
+    return WrongAnswer("the program mistakes " + *moment.change().key + " for " + moment.old_text +
                            ", and prints " + QuotedLine(line) +
-                           ": with CMAP_TRACK_PREFIX it must look at the name of the key",
+                           "; with CMAP_TRACK_PREFIX, check the key's name in the callback",
                        "neighbour", line);
   }
   return {};
@@ -197,24 +200,25 @@ MaybeFinding JudgeFollowedKey(const Baseline& baseline, const RacingChange& mome
   if (moment.calls == BetweenCalls::kAway) {
     if (!ConnectedAfter(*change.after_ns, run)) return {};
     return ProgramFinding{FindingKind::kNoRecovery,
-                          "it connects again, but then does not read " + key +
-                              " again, so that it misses what changed meanwhile",
+                          "the program reconnects, but does not read " + key +
+                              " again, so it misses changes made during the outage",
                           kNeverReads};
   }
   const auto hears_of_new = [&key](const Call& call) {
     return (call.mask & kTrackAdd) != 0 && call.Covers(key);
   };
   if (moment.steps.size() > 1 && std::ranges::none_of(run.history().calls, hears_of_new)) {
-    return ProgramFinding{FindingKind::kStopped,
-                          "it tracks " + key +
-                              " without CMAP_TRACK_ADD, so that it does not hear " +
-                              "of the key if it is deleted and made again",
-                          "remade"};
+    return ProgramFinding{
+        FindingKind::kStopped,
+        "the program tracks " + key +
+            " without CMAP_TRACK_ADD, so it is not notified when the key is deleted and recreated",
+        "remade"};
   }
   if (!run.history().callbacks.empty()) return {};
   return ProgramFinding{FindingKind::kStopped,
-                        "it tracks " + key + ", but never reads an event: it does not call " +
-                            "cmap_dispatch when the descriptor of cmap_fd_get is ready",
+                        "the program tracks " + key +
+                            ", but never reads an event; call cmap_dispatch when the descriptor "
+                            "from cmap_fd_get is readable",
                         "unread"};
 }
 
@@ -232,14 +236,14 @@ std::string WhyValueIsLost(const ProgramOutcome& run, const Step& change) {
   if (run.history().CountCallbacks(key, at_ns, at_ns + kSecond) == 0) {
     const bool is_between =
         std::ranges::any_of(calls, reads_before) && std::ranges::any_of(calls, tracks_after);
-    return is_between ? " while it reads the key and calls cmap_track_add: track first, then read"
+    return is_between ? " between its read of the key and cmap_track_add; track first, then read"
                       : "";
   }
   const auto is_overtaken = [&](const Call& call) {
     return reads_before(call) && run.history().CountCallbacks(key, at_ns, call.end_ns) > 0;
   };
   return std::ranges::any_of(calls, is_overtaken)
-             ? " while it reads the key: let no older value replace that of a callback"
+             ? " while it is being read; do not overwrite a callback's value with an older one"
              : "";
 }
 
@@ -283,8 +287,8 @@ MaybeFinding JudgeLostValue(const Baseline& baseline, const Trial& trial, const 
   if (lacking.empty()) return {};
   const std::string why = WhyValueIsLost(run, change);
   return ProgramFinding{baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
-                        "it " + TextOfOmission(baseline, lacking) + " if " + *change.key +
-                            " changes" + (why.empty() ? " between two of its calls" : why),
+                        "the program " + TextOfOmission(baseline, lacking) + " if " + *change.key +
+                            " changes" + (why.empty() ? " between two libcmap calls" : why),
                         kReadsBeforeTracks};
 }
 
@@ -308,10 +312,10 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
   const std::string signal = SignalName(fault.number);
   return ProgramFinding{
       FindingKind::kStopped,
-      "it ends as " + run.ending.text + " when " + signal + " interrupts " +
+      "the program " + HowItEnds(baseline.plan, run) + " when " + signal + " interrupts " +
           (injected.in_library ? "cmap_dispatch" : std::string(LibcCallName(fault.call))) +
-          ", though it has a handler for " + signal +
-          " and goes on after it elsewhere; after EINTR wait again",
+          ", although it handles " + signal +
+          " and keeps running elsewhere; retry the call after EINTR",
       "interrupted"};
 }
 

@@ -74,7 +74,7 @@ MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
   if (lost == errors.end() || std::ranges::any_of(usual, &ReportsExceptionInCallback)) return {};
   const auto what = std::find_if_not(lost + 1, errors.end(), &IsLineOfTraceback);
   return ProgramFinding{FindingKind::kStopped,
-                        "an exception leaves its callback, which loses the change: " +
+                        "an exception escapes from the callback, so the change is lost: " +
                             QuotedLine(what == errors.end() ? *lost : *what),
                         "exception"};
 }
@@ -88,7 +88,7 @@ MaybeFinding JudgeHarmfulChange(const Baseline& baseline, const Trial& trial,
   if (std::ranges::none_of(baseline.harmful, is_trial)) return {};
   const std::string when = " when " + *trial.steps[0].key + " changes";
   if (HangsInCallback(run) || !HangingFunctionIn(run).empty())
-    return ProgramFinding{FindingKind::kWaits, "it hangs" + when, "hangs at change"};
+    return ProgramFinding{FindingKind::kWaits, "the program hangs" + when, "hangs at change"};
   return JudgeTraceback(baseline, run, when);
 }
 
@@ -98,10 +98,10 @@ MaybeFinding JudgeUncaught(const ProgramOutcome& usual, const ProgramOutcome& ru
     if (error.is_caught || !error.of_programming ||
         std::ranges::count(ScriptErrorsIn(usual), error.place, &ScriptError::place) > 0)
       continue;
-    return ProgramFinding{
-        FindingKind::kCrash,
-        "it prints a traceback" + when + ": " + QuotedLine(error.text) + ", from " + error.place,
-        "traceback from " + error.place};
+    return ProgramFinding{FindingKind::kCrash,
+                          "the program prints a traceback" + when + ": " + QuotedLine(error.text) +
+                              ", from " + error.place,
+                          "traceback from " + error.place};
   }
   return {};
 }
@@ -114,10 +114,10 @@ MaybeFinding JudgeTraceback(const Baseline& baseline, const ProgramOutcome& run,
   const std::vector<std::string> errors = SplitLines(run.errors);
   const auto first = std::ranges::find(errors, TracebackIn(run));
   const auto what = std::find_if_not(first, errors.end(), &IsLineOfTraceback);
-  return ProgramFinding{
-      FindingKind::kCrash,
-      "it prints a traceback" + when + ": " + QuotedLine(what == errors.end() ? *first : *what),
-      "traceback"};
+  return ProgramFinding{FindingKind::kCrash,
+                        "the program prints a traceback" + when + ": " +
+                            QuotedLine(what == errors.end() ? *first : *what),
+                        "traceback"};
 }
 
 bool IsReportOfSignal(std::string_view report) {

@@ -67,20 +67,20 @@ class ResponseJudge {
     if (std::ranges::count(run_.history().failed_steps, response.at_ns) > 0) return {};
     if (WasUndoneDuringDisturbance(response) || OverwroteChange(response)) return {};
     if (!MustHaveResponded(response)) return {};
-    if (ended && told_) return FindingOfStatusZero(baseline_, run_, "follows no further change");
+    if (ended && told_) return FindingOfStatusZero(baseline_, run_, "stops reacting to changes");
     if (ended)
       return ProgramFinding{FindingKind::kStopped,
-                            "it ends with status " +
+                            "the program exits with status " +
                                 std::to_string(run_.ending.status.value_or(0)) +
                                 " and reports no error"};
     const Omission omission = OmittedCallFor(response);
     const bool away = meaning_.service_goes || omission.connected_again;
     const auto kind = away ? FindingKind::kNoRecovery : FindingKind::kStopped;
     std::string detail =
-        "it goes on, but " + TextOfOmission(baseline_, lacking) + " after a change";
+        "keeps running, but " + TextOfOmission(baseline_, lacking) + " after a change";
     if (!response.key.empty()) detail += " of " + response.key;
-    if (omission.text.empty()) return ProgramFinding{kind, std::move(detail)};
-    return ProgramFinding{kind, omission.text + ". It" + detail.substr(2), omission.place};
+    if (omission.text.empty()) return ProgramFinding{kind, "the program " + detail};
+    return ProgramFinding{kind, omission.text + ". It " + detail, omission.place};
   }
 
   // Finds the omitted call that explains a missing response. Gives up on a program with several
@@ -105,13 +105,13 @@ class ResponseJudge {
         std::any_of(calls.begin(), last, IsConnectingCall)) {
       if (!baseline_.run.history().Tracks(key)) return {};
       if (tracked == calls.end()) {
-        return {"never tracks", "it connects again, but then does not call cmap_track_add again",
+        return {"never tracks", "the program reconnects, but does not call cmap_track_add again",
                 true};
       }
       if (read != calls.end() || tracked->end_ns < response.at_ns) return {};
       return {kNeverReads,
-              "it connects again, but then does not read " + key +
-                  " again, so that it misses what changed meanwhile",
+              "the program reconnects, but does not read " + key +
+                  " again, so it misses changes made during the outage",
               true};
     }
     const auto tries = [&](const Call& call) {
@@ -119,13 +119,13 @@ class ResponseJudge {
     };
     if (meaning_.service_goes && std::ranges::none_of(calls, tries)) {
       return {"never connects",
-              "it does not call cmap_initialize again when its connection is gone"};
+              "the program does not call cmap_initialize again after losing its connection"};
     }
     if (tracked != calls.end() && read < tracked && read->begin_ns <= response.at_ns &&
         response.at_ns <= tracked->end_ns) {
       return {kReadsBeforeTracks,
-              "it reads " + key +
-                  " before it calls cmap_track_add, so that a change between the two is lost"};
+              "the program reads " + key +
+                  " before it calls cmap_track_add, so it misses a change between the two calls"};
     }
     return {};
   }
@@ -188,10 +188,9 @@ class ResponseJudge {
     for (const auto& [line, count] : response.lines) {
       const int64_t expected = before.at(line);
       if (done_[line] <= expected) continue;
-      return WrongAnswer("it reacts to one change of " + response.key + " as if there were " +
-                             "several: it does " + QuotedLine(line) + " " +
-                             std::to_string(done_[line]) + " times, not " +
-                             std::to_string(expected),
+      return WrongAnswer("the program reacts more than once to a single change of " + response.key +
+                             ": " + QuotedLine(line) + " occurs " + std::to_string(done_[line]) +
+                             " times instead of " + std::to_string(expected),
                          "repeated", line);
     }
     return {};

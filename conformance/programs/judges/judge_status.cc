@@ -84,7 +84,7 @@ MaybeFinding JudgeStatus(const Baseline& baseline, const Trial& trial, const Pro
   std::string missing = MissingAnswer(baseline, run, hears);
   if (missing.empty() && (gives_up || baseline.run.end_ns < kSecond) &&
       ChangesNothing(baseline, run)) {
-    missing = "makes none of its changes of the map";
+    missing = "does not change any key";
   }
   return missing.empty() ? MaybeFinding() : FindingOfStatusZero(baseline, run, missing);
 }
@@ -100,8 +100,8 @@ MaybeFinding FindingOfStatusZero(const Baseline& baseline, const ProgramOutcome&
                                [&line](const ExpectedLine& one) { return one.pattern.IsIn(line); });
   };
   if (said.empty() || run.ending.status != 0 || std::ranges::any_of(said, is_expected)) return {};
-  return WrongAnswer("it reports " + QuotedLine(said.front()) + " and " + missing +
-                         ", but ends with status 0, which its caller takes for success",
+  return WrongAnswer("the program reports " + QuotedLine(said.front()) + " and " + missing +
+                         ", but exits with status 0, which indicates success",
                      kStatusZero, said.front());
 }
 
@@ -123,8 +123,8 @@ MaybeFinding JudgeLostMulticast(const Baseline& baseline, const Trial& trial,
   };
   if (!LinesNotIn(said(run), said(baseline.run)).empty()) return {};
   return ProgramFinding{FindingKind::kGivesUp,
-                        "cpg_mcast_joined returns CS_ERR_TRY_AGAIN, and it neither sends the "
-                        "message again nor prints an error"};
+                        "cpg_mcast_joined returns CS_ERR_TRY_AGAIN, and the program neither "
+                        "resends the message nor prints an error"};
 }
 
 }  // namespace programs

@@ -54,7 +54,7 @@ std::optional<std::string> SharedHandleIn(const Baseline& baseline, const Trial&
         (GotValueOfOtherCall(call, *before, run) || GotValueOfOtherCall(*before, call, run) ||
          HasFalseReply(*before, baseline, trial, run) ||
          HasFalseReply(call, baseline, trial, run))) {
-      return TextOfCall(call) + " begins during " + TextOfCall(*before);
+      return TextOfCall(call) + " starts during " + TextOfCall(*before);
     }
     if (before == nullptr || before->end_line < call.end_line) before = &call;
   }
@@ -69,8 +69,8 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
   const bool is_plain = finding.place.empty() || finding.place == kStatusZero;
   finding.detail =
       (is_plain ? finding.detail + ". Two" : "two") +
-      " threads use one handle at once, and can get each other's replies: " + *overlap +
-      "; give each thread a handle of its own, or lock it";
+      " threads use the same handle concurrently, and can get each other's replies: " + *overlap +
+      "; give each thread its own handle, or protect the handle with a mutex";
   finding.place = "shared handle";
   finding.library.clear();
 }

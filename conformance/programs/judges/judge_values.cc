@@ -127,12 +127,12 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
 
   const auto found = [&](const std::string& line, const std::string& what) {
     const std::string call = calls.empty() ? "a request" : FunctionOf(failed->op);
-    return ProgramFinding{
-        .kind = FindingKind::kWrongAnswer,
-        .detail = call + " fails, and it reports no error, but shows " + QuotedLine(line) + what,
-        .place = kValueNotRead,
-        .library = LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer),
-        .shown = line};
+    return ProgramFinding{.kind = FindingKind::kWrongAnswer,
+                          .detail = call + " fails; the program reports no error, but shows " +
+                                    QuotedLine(line) + what,
+                          .place = kValueNotRead,
+                          .library = LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer),
+                          .shown = line};
   };
   const Plan still = WithoutChangesFrom(baseline.plan, 0);
   const ProgramOutcome* const without = control_runs(OtherMaps(still, baseline.run).back());
@@ -142,7 +142,7 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
     if (usual.contains(line) || baseline.OutputLines(*unchanged).contains(line)) continue;
     if (StatesValue(baseline.words, line, usual) && !baseline.SaysMore(*without) &&
         baseline.OutputLines(*without).contains(line)) {
-      return found(line, ", as if there were no key");
+      return found(line, ", as if the key did not exist");
     }
     if (InventsValue(line, baseline, run)) return found(line, ", a value that no key has");
   }
@@ -180,8 +180,8 @@ MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
     if (more <= 0 || (more > duplicates && !is_sum)) continue;
     return ProgramFinding{
         .kind = FindingKind::kWrongAnswer,
-        .detail = "it adds a tracker that it has already, and counts changes twice: it shows " +
-                  QuotedLine(most.second) + ", not " + QuotedLine(right->second.second),
+        .detail = "the program adds a duplicate tracker, and counts changes twice: it shows " +
+                  QuotedLine(most.second) + " instead of " + QuotedLine(right->second.second),
         .place = "repeated",
         .library = LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer),
         .shown = most.second};

@@ -155,7 +155,7 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
                          : Count(fresh, "finding");
   if (const int64_t others = CountIn(search.counts, "not_in_sample"); others > 0) {
     const int64_t faults = CountIn(search.counts, "faults");
-    line += fmt::format(" in a sample: {} of {} faults; --every-point takes all", faults,
+    line += fmt::format(" in a sample: {} of {} faults; --every-point injects them all", faults,
                         faults + others);
   }
   const std::string why_not = WhyNotComplete(search);

@@ -42,8 +42,8 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
   if (kind.is_uncounted || !*takes) {
     prepared.told.push_back(
         *program +
-        " is static, in Go, or has the thread or memory sanitizer: host.* faults "
-        "are not injected into its calls, and traces do not show them");
+        " is statically linked, written in Go, or built with ThreadSanitizer or MemorySanitizer, "
+        "so its C library calls get no host.* faults and do not appear in traces");
   }
   prepared.has_sanitizer = kind.seeks_leaks || kind.is_uncounted;
   spec.entry = ExecEntry{*program, options.program, /*own_input=*/!options.plan_file.empty()};

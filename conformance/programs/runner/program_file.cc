@@ -60,8 +60,8 @@ bool IsStatic(std::string_view head, const Elf64_Ehdr& elf) {
 
 ErrorOr<bool> CheckElf(std::string_view head, const Elf64_Ehdr& elf) {
   if (elf.e_machine != EM_X86_64) {
-    return Error("is for " + MachineName(elf.e_machine) +
-                 ", and cmapsim is for x86-64; build it for that");
+    return Error("is built for " + MachineName(elf.e_machine) +
+                 ", but cmapsim supports only x86-64; rebuild it for x86-64");
   }
   if (elf.e_type != ET_EXEC && elf.e_type != ET_DYN) {
     return Error("is not a program: expected an executable file");
@@ -89,8 +89,8 @@ ErrorOr<bool> TakesPreload(const std::string& path) {
     if (const auto elf = ElfHeaderIn(head)) {
       if (IsSetuidOrSetgid(file)) {
         return Error(whose +
-                     "is set-user-ID or set-group-ID, and cmapsim cannot give it these rights; run "
-                     "a copy without that");
+                     "is set-user-ID or set-group-ID, which cmapsim does not support; run a copy "
+                     "without these mode bits");
       }
       const auto takes = CheckElf(head, *elf);
       return takes ? takes : Error(whose + takes.error());
@@ -99,7 +99,7 @@ ErrorOr<bool> TakesPreload(const std::string& path) {
     file = InterpreterOf(head);
     if (access(file.c_str(), X_OK) != 0) {
       return Error("is a script whose interpreter " + file +
-                   " is not there; install it, or fix the line");
+                   " is missing; install it, or fix the #! line");
     }
   }
   return true;
@@ -107,7 +107,8 @@ ErrorOr<bool> TakesPreload(const std::string& path) {
 
 ErrorOr<void> CheckStarted(const std::string& program, const IsolatedEnd& end) {
   if (end.lost) {
-    return Error("the keeper of the sandbox was killed, and " + program + " with it; run it again");
+    return Error("the sandbox-keeper process was killed, which also killed " + program +
+                 "; run the command again");
   }
   if (end.execution_error == 0) return {};
   return Error("cannot start " + program + ": " + WhyNotExecuted(end.execution_error));
@@ -119,8 +120,7 @@ ErrorOr<std::string> FindExecutable(const std::string& name) {
     return Error(name + " is not a program: expected an executable file");
   }
   if (auto path = FindInPath(name, ":/usr/sbin:/usr/local/sbin:/sbin")) return *path;
-  return Error("there is no program " + name +
-               " in PATH; give its path, or install what it belongs to");
+  return Error("cannot find the program " + name + " in PATH; give its path, or install it");
 }
 
 }  // namespace programs

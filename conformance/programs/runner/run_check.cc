@@ -15,8 +15,8 @@ namespace {
 
 // A check that hangs must not hang the search.
 constexpr int kCheckSeconds = 60;
-constexpr char kNoMemoryForCheck[] = "there is no memory for the files of the check";
-constexpr char kCheckHangs[] = "the check did not end within 60 s";
+constexpr char kNoMemoryForCheck[] = "out of memory for the input files of --check";
+constexpr char kCheckHangs[] = "the --check command timed out after 60 s";
 // After the command has lost this many snapshots, such as by exec, each run gets a new world.
 constexpr int kMostSnapshots = 3;
 
@@ -24,7 +24,7 @@ constexpr int kMostSnapshots = 3;
 std::string TextOfFailedCheck(const std::string& how, std::string output) {
   while (output.ends_with('\n')) output.pop_back();
   output.erase(0, output.rfind('\n') + 1);
-  return "the check ended with " + how + (output.empty() ? "" : ": " + output);
+  return "the --check command failed with " + how + (output.empty() ? "" : ": " + output);
 }
 
 }  // namespace
@@ -81,7 +81,7 @@ std::string RunCheck::Of(const ProgramOutcome& run, const std::string& directory
     return kNoMemoryForCheck;
   }
   const auto ended = Run(directory);
-  if (!ended) return "the check cannot be run: " + ended.error();
+  if (!ended) return "cannot run the --check command: " + ended.error();
   const RunEnding& how = ended->ending;
   if (how.status == 0) return {};
   if (how.limit == RunLimit::kRealTime) return kCheckHangs;

@@ -111,25 +111,26 @@ std::string TextOfObstacle(SnapshotObstacle obstacle, const std::string& functio
   using enum SnapshotObstacle;
   switch (obstacle) {
     case kNeverThere:
-      return "it never comes there";
+      return "the program never reaches that point";
     case kNoFunction:
       return "neither the program nor its libraries have a function " + function;
     case kBegun:
-      return "it waits or connects before";
+      return "the program waits or connects before that point";
     case kChildren:
-      return "it has started processes before";
+      return "the program starts processes before that point";
     case kFiles:
-      return "it has written to files before";
+      return "the program writes to files before that point";
     case kUnread:
-      return "data or signals are under way there";
+      return "data or signals are pending at that point";
     case kMemory:
-      return "it has too much memory, or some that a fork does not copy";
+      return "the program uses too much memory, or memory that fork does not copy";
     case kRefused:
-      return "the kernel does not show the memory of a process to its parent";
+      return "the kernel does not let a parent read its child's memory";
     case kNone:
       break;
   }
-  return "its runs do what cannot be undone, such as exec, or closing an older socket";
+  return "the program does something that cannot be undone, such as calling exec, or closing a "
+         "socket that is older than the snapshot";
 }
 
 // Returns where to try the snapshot that has failed at `function`. Empty: nowhere.
@@ -283,7 +284,8 @@ ErrorOr<RunResult> WorldProgram::RunNew(const Plan& plan, StartPoint& start) {
   for (StartPoint& each : start_points_) {
     if (each.host == start.host) each.world.reset();
   }
-  if (!start.output.Fill({}) || !start.errors.Fill({})) return SystemError("no memory for a run");
+  if (!start.output.Fill({}) || !start.errors.Fill({}))
+    return SystemError("cannot allocate memory for a run");
   WorldSpec& spec = prepared_.spec;
   spec.bounds.until_ns = plan.horizon_ns;
   const ReopenedFiles inherited(stand_ins_);
@@ -443,8 +445,8 @@ ProgramOutcome WorldProgram::OutcomeOf(RunResult ended, const Plan& plan, const 
   std::ranges::for_each(outcome.leaks, &AddStack);
   if (WritableDirectories().empty() && std::ranges::any_of(outcome.wrote, &IsCoverageFile)) {
     outcome.told.emplace_back(
-        "the coverage that it writes is discarded after each run; to keep it, name its directory "
-        "with --writable=DIR");
+        "the program's coverage data is discarded after each run; to keep the data, name its "
+        "directory with --writable=DIR");
   }
   outcome.crashed = ended.crash;
   std::ranges::move(TrackersLeftIn(outcome.trace), std::back_inserter(outcome.tracked));
@@ -503,8 +505,8 @@ int64_t WorldProgram::RunsFrom(SnapshotPoint place) const {
 
 std::string WorldProgram::WhySlow() const {
   if (jobs_->afresh) {
-    return "earlier runs change a run from a snapshot, so it was started for each run, which takes "
-           "longer";
+    return "runs from a snapshot were affected by earlier runs, so the program was restarted for "
+           "each run, which is slower";
   }
   const auto is_unused = [this](SnapshotPoint place) {
     const StartPoint& start = start_points_[static_cast<size_t>(place)];
@@ -516,7 +518,8 @@ std::string WorldProgram::WhySlow() const {
         start_points_[static_cast<size_t>(SnapshotPoint::kMain)].obstacle;
     // PrepareWorld has already told the user that cmapsim cannot interpose in such a program.
     if (obstacle == SnapshotObstacle::kNeverThere) return {};
-    return "no run began at main, so it was started for each run, which takes longer: " +
+    return "cannot use a snapshot at main, so the program was restarted for each run, which is "
+           "slower: " +
            TextOfObstacle(obstacle, snapshot_);
   }
   // Make no note if the program never calls libcmap itself, as is normal for a script.
@@ -525,8 +528,8 @@ std::string WorldProgram::WhySlow() const {
       snapshot_ == kFirstCmapCall &&
       (jobs_->is_script || !script_point_.empty() || obstacle == SnapshotObstacle::kNeverThere);
   if (!is_unused(SnapshotPoint::kFunction) || never_calls) return {};
-  return "no run began at " + snapshot_ +
-         ", but all at main: " + TextOfObstacle(obstacle, snapshot_);
+  return "cannot use a snapshot at " + snapshot_ +
+         ", so all runs started at main: " + TextOfObstacle(obstacle, snapshot_);
 }
 
 }  // namespace programs

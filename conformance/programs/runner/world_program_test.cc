@@ -255,8 +255,8 @@ TEST(WorldProgram, LocatesOutputInARunFromMain) {
 TEST(WorldProgram, RunsFromMainIfNoLaterSnapshotIsPossible) {
   const std::vector<std::pair<std::string, std::string>> rows = {
       {"NoSuchFunction", "have a function NoSuchFunction"},
-      {"NeverCalled", "it never comes there"},
-      {"AfterConnecting", "its runs do what cannot be undone"}};
+      {"NeverCalled", "never reaches that point"},
+      {"AfterConnecting", "cannot be undone"}};
   for (const auto& [function, obstacle] : rows) {
     SCOPED_TRACE(function);
     const auto program = Make("fixtures/programs/snapshots", {}, function);

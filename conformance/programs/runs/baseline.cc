@@ -133,12 +133,13 @@ void AddLastStepsOfDaemon(const ProgramOutcome& waiting, Plan& plan) {
 std::string DifferenceOfRuns(const Plan& plan, const ProgramOutcome& one,
                              const ProgramOutcome& other, const IgnoredLines& ignored) {
   if (one.ending != other.ending)
-    return "it ended once " + HowItEnds(plan, one) + ", once " + HowItEnds(plan, other);
+    return "in one run it " + HowItEnds(plan, one) + ", and in another it " +
+           HowItEnds(plan, other);
   const std::string output =
       FirstDifference(OutputAndFilesOf(one), OutputAndFilesOf(other), ignored);
-  if (!output.empty()) return "it printed once " + output + " the other time";
+  if (!output.empty()) return "two runs printed " + output;
   const std::string errors = FirstDifference(one.errors, other.errors, ignored);
-  if (!errors.empty()) return "on standard error it printed once " + errors + " the other time";
+  if (!errors.empty()) return "two runs printed " + errors + " on standard error";
   return {};
 }
 
@@ -210,9 +211,9 @@ class BaselineMaker {
     auto baseline = Make(plan);
     if (baseline) {
       for (const Step& change : baseline->harmful) {
-        baseline->told.push_back("it fails when " + *change.key + " becomes " +
+        baseline->told.push_back("the program fails when " + *change.key + " becomes " +
                                  FormatValue(*change.value) +
-                                 ", so its other runs lack this change");
+                                 ", so the other runs omit this change");
       }
       baseline->told.insert(baseline->told.begin(), notes_.begin(), notes_.end());
       return baseline;
@@ -247,12 +248,12 @@ class BaselineMaker {
     baseline.words.AddUsualWords(AllTextOf(baseline.run));
     baseline.expected = options_.expected;
     if (const std::string why = NotAsExpected(options_.expected, baseline.run); !why.empty()) {
-      return Error("without any fault it is not as expected: " + why);
+      return Error("the expectations are not met even without faults: " + why);
     }
     if (!options_.expected.keys.empty() && baseline.run.keys.empty()) {
       return Error(
-          "--expect-key cannot be judged: without any fault there is no map at its end; expected a "
-          "plan after which corosync runs");
+          "cannot check --expect-key, because corosync is not running at the end of the baseline "
+          "run; use a plan that leaves it running");
     }
     baseline.waits = !EndsItself(baseline.run);
     // Check that the run is deterministic. Except for a daemon, repeat it twice, to see whether one
@@ -265,8 +266,8 @@ class BaselineMaker {
       // State that a snapshot did not undo may cause the difference, so retry without snapshots.
       if (!differs.empty() && runner_.StartAfresh()) return Make(plan);
       if (!differs.empty()) {
-        return Error("it differs from run to run by itself: " + differs +
-                     "; --ignore=RE leaves out lines that match");
+        return Error("the program is not repeatable even without faults: " + differs +
+                     "; use --ignore=RE to skip lines that vary");
       }
     }
     if (const std::string why = WhyUnused(baseline.run); options_.needs_service && !why.empty()) {
@@ -401,9 +402,10 @@ class BaselineMaker {
     if (!LearnFromRunAtOtherTime(baseline, other)) return Error(error_);
     baseline.errors = CountLines(baseline.run.errors, baseline.ignored);
     baseline.told = NotesAbout(baseline.run);
-    baseline.told.push_back("it is a daemon, and gets SIGTERM after " +
-                            FormatDuration(baseline.signal_ns) +
-                            ", later after an outage: what it does is judged, not what it prints");
+    baseline.told.push_back(
+        "the program is a daemon, so only its actions are judged, not its output; it gets SIGTERM "
+        "after " +
+        FormatDuration(baseline.signal_ns) + ", or later in runs with an outage");
     return baseline;
   }
 
@@ -442,8 +444,7 @@ class BaselineMaker {
     if (learned.empty() || learned_) return true;
     learned_ = true;
     baseline.told.push_back(
-        "numbers that the time or the delay of a reply changes are not "
-        "compared: \"" +
+        "numbers that depend on the time or on reply delays are not compared, as in \"" +
         learned.front() + "\"");
     return true;
   }
@@ -462,7 +463,8 @@ class BaselineMaker {
     }
     for (const std::string& line : lines) baseline.lines.erase(line);
     if (lines.empty()) return;
-    baseline.told.push_back("not compared, because " + why + ": \"" + lines.front() + "\"");
+    baseline.told.push_back("lines that depend on " + why + " are not compared, such as \"" +
+                            lines.front() + "\"");
   }
 
   bool FindSteadyOutput(Baseline& baseline) {
@@ -479,13 +481,13 @@ class BaselineMaker {
     baseline.errors = count(baseline.run.errors);
     baseline.steady_keys = CommonLines(baseline.steady_keys, run.keys);
     if (run.ending != baseline.run.ending) {
-      baseline.told.push_back("with each reply late by 50ms it ends " +
+      baseline.told.push_back("if each reply is delayed by 50ms, the program " +
                               HowItEnds(baseline.plan, run));
       return true;
     }
-    LeaveOutChangedLines(baseline, run, "late replies change it");
+    LeaveOutChangedLines(baseline, run, "reply delays");
     if (other.ending == baseline.run.ending) {
-      LeaveOutChangedLines(baseline, other, "other random numbers or another time change it");
+      LeaveOutChangedLines(baseline, other, "random numbers or the time");
     }
     return true;
   }
@@ -512,11 +514,11 @@ class BaselineMaker {
         FindResponses(baseline.plan, baseline.run, runner_, baseline.ignored_in_responses);
     if (!StoreResult(std::move(responses), baseline.responses)) return false;
     if (baseline.run.listens && baseline.signal_ns >= 0 && baseline.responses.empty()) {
-      baseline.told.push_back("its answers are not judged: " + AdviceForServers());
+      baseline.told.push_back("the server's responses are not judged: " + AdviceForServers());
     } else if (baseline.change_ns >= 0 && baseline.responses.empty()) {
       baseline.told.emplace_back(
-          "it prints and logs nothing, writes no file and sets no key when a key changes, so that "
-          "it is not judged whether it still reacts");
+          "cannot check whether the program keeps reacting to changes: when a key changes, it does "
+          "not print, log, write a file or set a key");
     }
     return true;
   }

@@ -34,35 +34,35 @@ bool HasServiceRequest(std::string_view trace) {
 }
 
 std::string NoteOnRefusedService(const ProgramOutcome& run) {
-  return "it was refused corosync's " + run.refused +
-         ": only cmap is simulated; --corosync gives it all services";
+  return "the program tried to use corosync's " + run.refused +
+         " service, but only CMAP is simulated; use --corosync to get all services";
 }
 
 // A program that looks for systemd may not need it, so this only follows other advice.
 std::string AdviceOnSystemd(const ProgramOutcome& run) {
   if (!run.seeks_systemd) return {};
-  return ". It also looks for systemd, which does not run here: if it needs systemd, put a stub of "
-         "systemctl into its PATH, as docs/guides/programs.md shows under \"Scripts that ask "
-         "systemd\"";
+  return ". The program also looks for systemd, which does not run in the sandbox. If it needs "
+         "systemd, put a systemctl stub in its PATH; see \"Scripts that ask systemd\" in "
+         "docs/guides/programs.md";
 }
 
 // Continues the sentence that says with which unexpected status the program exits.
 std::string AdviceOnExit(const ProgramOutcome& run, const std::vector<int>& exits) {
   if (Vocabulary().Says(Topic::kTerminal, run.errors + "\n" + run.output)) {
-    return "; it needs a terminal, and has none here: give it options for scripts, and its input "
-           "as steps of a --plan";
+    return "; it needs a terminal, which the sandbox does not have. Run it non-interactively, and "
+           "pass its input as steps in a --plan";
   }
   // A script that stops at systemd has not asked for any key.
   const bool may_need_keys = !run.seeks_systemd || HasServiceRequest(run.trace);
   if (run.errors.empty() && run.output.empty()) {
     return std::string(" without a message; it may need arguments") +
-           (may_need_keys ? ", a terminal, which is not there, or a --plan with its keys"
-                          : ", or a terminal, which is not there") +
-           "; if this is right, say --expect-exit=N";
+           (may_need_keys ? ", a --plan with its keys, or a terminal (the sandbox has none)"
+                          : " or a terminal (the sandbox has none)") +
+           ". If this status is correct, use --expect-exit=N";
   }
   return "; expected " + ExitsText(exits) + ". Give it " +
          (may_need_keys ? "a --plan with the keys" : "the arguments") +
-         " that it needs, or say --expect-exit=N";
+         " that it needs, or use --expect-exit=N";
 }
 
 }  // namespace
@@ -72,8 +72,10 @@ std::string HowItEnds(const Plan& plan, const ProgramOutcome& run) {
     return step.op == Op::kSignal && step.signal == run.ending.signal &&
            step.after_ns.value_or(0) <= run.end_ns;
   };
-  if (std::ranges::none_of(plan.steps, has_ended_it)) return "as " + run.ending.text;
-  return "by the " + SignalName(*run.ending.signal) + " that cmapsim sends";
+  if (run.ending.status) return "exits with status " + std::to_string(*run.ending.status);
+  if (std::ranges::none_of(plan.steps, has_ended_it))
+    return "ends with \"" + run.ending.text + "\"";
+  return "is terminated by the " + SignalName(*run.ending.signal) + " that cmapsim sends";
 }
 
 bool EndsItself(const ProgramOutcome& run) {
@@ -84,17 +86,17 @@ bool EndsItself(const ProgramOutcome& run) {
 std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
   if (!run.corosync_failed.empty()) {
     constexpr size_t kMostShown = 8000;
-    return "corosync itself fails without any fault:\n" + WithoutMiddle(run.errors, kMostShown);
+    return "corosync itself fails even without faults:\n" + WithoutMiddle(run.errors, kMostShown);
   }
   if (const std::string function = HangingFunctionIn(run); !function.empty()) {
-    return "it hangs without any fault: " + function +
+    return "the program hangs even without faults: " + function +
            " does not return; `cmapsim run --trace=FILE` shows what it waits for";
   }
   if (IsListed(run.ending.status, exits)) return {};
-  std::string fails = "it fails without any fault: " + run.ending.text + LastLine(run);
+  std::string fails = "the program fails even without faults: " + run.ending.text + LastLine(run);
   if (!run.lacking_call.empty()) {
-    fails +=
-        "; a world lacks the system call " + run.lacking_call + ", so it has got ENOSYS for that";
+    fails += "; the sandbox does not support the system call " + run.lacking_call +
+             ", which returned ENOSYS";
   }
   if (!run.refused.empty() && EndsItself(run)) return fails + "; " + NoteOnRefusedService(run);
   if (run.ending.kind == EndingKind::kExit)
@@ -148,17 +150,17 @@ std::string TracebackIn(const ProgramOutcome& run) {
 }
 
 std::string AdviceForServers() {
-  return "it waits for requests on a socket, and gets none. Sweep a script that starts it and asks "
+  return "it waits for requests on a socket, but gets none. Sweep a script that starts and queries "
          "it, such as sh -c 'PROGRAM & trap \"kill $!\" EXIT; sleep 1; curl -fsS "
-         "localhost:PORT/metrics'; docs/guides/programs.md has a recipe under \"Servers\"";
+         "localhost:PORT/metrics'; see \"Servers\" in docs/guides/programs.md";
 }
 
 std::string WhyUnused(const ProgramOutcome& run) {
   if (HasServiceRequest(run.trace)) return {};
   if (!run.refused.empty()) return NoteOnRefusedService(run);
-  if (run.listens) return "it never calls libcmap: " + AdviceForServers();
-  return "it never calls libcmap, so that no fault of CMAP can reach it: give it the arguments and "
-         "the --plan with which it does, and keep a daemon in the foreground" +
+  if (run.listens) return "the program never calls libcmap: " + AdviceForServers();
+  return "the program never calls libcmap, so no CMAP fault can affect it; check its arguments and "
+         "the --plan and, if it is a daemon, keep it in the foreground" +
          AdviceOnSystemd(run);
 }
 
@@ -166,9 +168,10 @@ std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
   std::vector<std::string> notes;
   if (!run.leaks.empty()) {
     const std::string place = PlaceOf(run.leaks.front().stack);
-    notes.push_back("LeakSanitizer reports " + Count(run.leaks.size(), "leak") +
-                    " without any fault" + (place.empty() ? "" : ", first in " + place) +
-                    "; only other leaks are findings, and `cmapsim run` shows these");
+    notes.push_back(
+        "LeakSanitizer reports " + Count(run.leaks.size(), "leak") + " even without faults" +
+        (place.empty() ? "" : ", the first in " + place) +
+        "; only additional leaks are findings. Use `cmapsim run` to see the full report");
   }
   if (!run.refused.empty()) {
     notes.push_back(NoteOnRefusedService(run));

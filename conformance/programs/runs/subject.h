@@ -31,7 +31,8 @@ inline namespace programs {
 // Returns the first line of a traceback on standard error. Empty: there is none.
 [[nodiscard]] std::string TracebackIn(const ProgramOutcome& run);
 
-// Says how the run has ended: "as exit 1", or "by the SIGTERM that cmapsim sends".
+// Describes the ending, to follow "the program": "exits with status 1", "ends with \"stall poll\"",
+// or "is terminated by the SIGTERM that cmapsim sends".
 [[nodiscard]] std::string HowItEnds(const Plan& plan, const ProgramOutcome& run);
 
 // Whether the program ended, and does not wait for something that may still come.

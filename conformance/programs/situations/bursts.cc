@@ -114,11 +114,11 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
   }
   if (lacking.empty()) return {};
   return ProgramFinding{FindingKind::kStopped,
-                        "it " + TextOfOmission(baseline, lacking) + " within " +
+                        "the program " + TextOfOmission(baseline, lacking) + " within " +
                             FormatDuration((times->cut_ns - times->second_ns) / kSecond * kSecond) +
                             " if " + *first.key + " changes twice within " +
                             FormatDuration(gap_ns) +
-                            ": it loses a change that comes while it works on the one before",
+                            ": it misses a change that arrives while it handles the previous one",
                         kLostWakeUp};
 }
 

@@ -116,9 +116,9 @@ MaybeFinding JudgeLongRefusal(const Trial& trial, const ProgramOutcome& run) {
       SleepsBetween(run.trace, begin_ns, end_ns))
     return {};
   return ProgramFinding{FindingKind::kSpins,
-                        "it tries to connect " + std::to_string(kMostRefusals) +
-                            " times without a pause while the service answers CS_ERR_TRY_AGAIN: "
-                            "sleep between the attempts",
+                        "the program tries to connect " + std::to_string(kMostRefusals) +
+                            " times without a pause while the service returns CS_ERR_TRY_AGAIN; "
+                            "sleep between attempts",
                         "connects"};
 }
 
@@ -127,9 +127,9 @@ MaybeFinding JudgeHastyRetries(const Trial& trial, const ProgramOutcome& run) {
   const int64_t attempts = trial == Trial{{kLongRefusal}, {}} ? CountHastyAttempts(run) : 0;
   if (attempts < kFewestAttempts) return {};
   return ProgramFinding{FindingKind::kHasty,
-                        "it tries to connect " + std::to_string(attempts) +
-                            " times without a pause while the service answers CS_ERR_TRY_AGAIN, "
-                            "and then gives up: sleep between the attempts",
+                        "the program tries to connect " + std::to_string(attempts) +
+                            " times without a pause while the service returns CS_ERR_TRY_AGAIN, "
+                            "and then gives up; sleep between attempts",
                         "connects"};
 }
 

@@ -202,15 +202,16 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   if (std::none_of(usual.begin(), begin, of_map) && std::any_of(begin, usual.end(), of_map)) {
     const size_t same = CountOfSameLastLines(right, shown);
     if (same + head < right.size()) {
-      return WrongAnswer("it shows " + QuotedLineFromEnd(shown, same) + " after changes of " + key +
-                             ", but " + QuotedLineFromEnd(right, same) + " if it starts after them",
-                         kOtherState, same < shown.size() ? shown[shown.size() - 1 - same] : "");
+      return WrongAnswer(
+          "the program shows " + QuotedLineFromEnd(shown, same) + " after changes of " + key +
+              ", but " + QuotedLineFromEnd(right, same) + " if it is started after those changes",
+          kOtherState, same < shown.size() ? shown[shown.size() - 1 - same] : "");
     }
     const auto none = lines_of(fresh_none == nullptr ? "" : fresh_none->output);
     const size_t differs = CountOfSameLastLines(none, usual);
     if (differs + head < none.size() && CountOfSameLastLines(none, shown) + head >= none.size()) {
-      return WrongAnswer("it shows " + QuotedLineFromEnd(none, differs) + " if the text of " + key +
-                             " is long, as if there were none",
+      return WrongAnswer("the program shows " + QuotedLineFromEnd(none, differs) + " when " + key +
+                             " is a long string, as if the key did not exist",
                          kOtherState, none[none.size() - 1 - differs]);
     }
   }
@@ -218,10 +219,11 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                            const auto& begun) -> MaybeFinding {
     if (before.empty() || before != begun || then.empty() || then == now) return {};
     const auto [a, b] = std::ranges::mismatch(now, then);
-    return WrongAnswer(
-        "it leaves " + (a == now.end() ? "nothing" : QuotedLine(*a)) + " after changes of " + key +
-            ", but " + (b == then.end() ? "nothing" : QuotedLine(*b)) + " if it starts after them",
-        kOtherState);
+    return WrongAnswer("the program's files or keys contain " +
+                           (a == now.end() ? "nothing" : QuotedLine(*a)) + " after changes of " +
+                           key + ", but " + (b == then.end() ? "nothing" : QuotedLine(*b)) +
+                           " if it is started after those changes",
+                       kOtherState);
   };
   const auto files_of = [&](const ProgramOutcome& one) {
     return lines_of(one.files + one.removed);

@@ -10,6 +10,7 @@
 #include "conformance/programs/runs/history.h"
 #include "conformance/programs/runs/responses.h"
 #include "conformance/programs/runs/statements.h"
+#include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
@@ -167,8 +168,9 @@ MaybeFinding JudgeFurtherReaction(const Baseline& baseline, const Trial& trial,
   if (owed.empty() || baseline.LinesDoneIn(run) != baseline.LinesDoneIn(*unchanged)) return {};
   ProgramFinding finding = {
       FindingKind::kStopped,
-      std::string(ExitsEarly(baseline, trial, run) ? "it ends as " + run.ending.text + ", and so "
-                                                   : "it goes on, but long after the fault it ") +
+      std::string(ExitsEarly(baseline, trial, run)
+                      ? "the program " + HowItEnds(baseline.plan, run) + ", and so "
+                      : "the program keeps running, but long after the fault it still ") +
           TextOfOmission(baseline, owed) + " when " +
           trial.steps.back().key.value_or(std::string()) + " changes",
       "deaf"};

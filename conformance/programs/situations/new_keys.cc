@@ -158,8 +158,9 @@ MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const Pr
   const bool lacks_add =
       run.history().Tracks(*first.key) && std::ranges::none_of(run.history().calls, hears_of_new);
   return ProgramFinding{FindingKind::kStopped,
-                        "it " + TextOfOmission(baseline, owed) + " when the key " + *first.key +
-                            " is new, but does if it starts after that" +
+                        "the program " + TextOfOmission(baseline, owed) + " when the key " +
+                            *first.key +
+                            " is added, although it does if the key exists at the start" +
                             (lacks_add ? ": it tracks without CMAP_TRACK_ADD" : ""),
                         "new key"};
 }

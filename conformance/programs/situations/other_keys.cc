@@ -100,7 +100,7 @@ std::string TextOfOtherStart(const Trial& trial) {
   if (const std::string_view state = DegradationOf(trial); !state.empty())
     return " in a cluster " + std::string(state);
   const Step& change = trial.steps.front();
-  if (!change.value) return " when it starts without " + *change.key;
+  if (!change.value) return " when " + *change.key + " is missing at the start";
   if (IsOptionalKeyStart(trial))
     return " when " + *change.key + " exists, with the value " + FormatValue(*change.value);
   return " when a key's name has " + Count(kLongestKey, "character");
@@ -176,11 +176,11 @@ void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
 MaybeFinding JudgeSlowCallback(const Baseline& baseline, const Trial& trial,
                                const ProgramOutcome& run) {
   const Step& change = trial.steps.front();
-  const std::string when = " when " + *change.key + " changes before its callback reads it";
+  const std::string when = " when " + *change.key + " changes before the callback reads it";
   auto finding = JudgeProgram(baseline, trial, run);
   if (!finding) finding = JudgeCallback(baseline, trial, run);
   if (!finding && SpinsInCallback(run, TimeOf(change)))
-    return ProgramFinding{FindingKind::kSpins, "it makes calls without end" + when};
+    return ProgramFinding{FindingKind::kSpins, "the program makes calls in an endless loop" + when};
   // A traceback does not count if the run ends as usual, because the script may only have logged an
   // exception that it has handled.
   if (finding || run.ending == baseline.run.ending) return finding;

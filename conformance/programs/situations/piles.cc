@@ -86,7 +86,7 @@ MaybeFinding JudgePiledUpHandles(const ProgramOutcome& run) {
     const bool lists = call.op == Op::kIterInit;
     const std::string what = lists ? "iterators" : "trackers";
     return ProgramFinding{.kind = FindingKind::kLeftOpen,
-                          .detail = "its " + what + " pile up in corosync: it repeats " +
+                          .detail = "the program leaks " + what + " in corosync: it repeats " +
                                     TextOfCall(call) + " without " +
                                     FunctionOf(lists ? Op::kIterFinalize : Op::kTrackDelete),
                           .place = what,

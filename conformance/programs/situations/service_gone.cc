@@ -160,8 +160,8 @@ class GoneJudge {
     const ProgramOutcome* const changed = control_runs_(WithOtherValuesFrom(noticed_ns_));
     if (changed == nullptr || changed->ending != quiet_.ending) return {};
     const auto found = [](const std::string& what, const std::string& line) {
-      return WrongAnswer("corosync stays down, but it goes on to " + what + QuotedLine(line) +
-                             " as if the value were current",
+      return WrongAnswer("corosync stays down, but the program continues to " + what +
+                             QuotedLine(line) + " as if the value were current",
                          kValueNotRead, line);
     };
     // A line that a change at `noticed_ns_` would replace was printed after that time.
@@ -312,8 +312,9 @@ class GoneJudge {
     if (renewed.empty()) std::erase_if(lines, std::not_fn(tells_lead));
     if (lines.empty()) return {};
     const auto found = [&key](const std::string& what, const std::string& line) {
-      return WrongAnswer("corosync stays down, but it stays the leader: it " + what +
-                             QuotedLine(line) + ", which needs the key " + key,
+      return WrongAnswer("corosync stays down, but the program still acts as the leader: it " +
+                             what + QuotedLine(line) +
+                             ", which is valid only while it holds the key " + key,
                          "leader", line);
     };
     const LineCounts before = LinesDoneWithPlan(CutAt(plan_, noticed_ns_));
@@ -325,7 +326,7 @@ class GoneJudge {
     for (const std::string& line : lines) {
       const int64_t usual = CountOfShape(usual_, line);
       if (usual > CountOfShape(before, line) + 1 && 10 * CountOfShape(done_, line) >= 9 * usual) {
-        return found("goes on with ", line);
+        return found("continues with ", line);
       }
       // A file marks a leader if its text says so, or if it is gone at the program's end.
       const bool is_mark = line.starts_with('/') || !usual_.contains(line);
@@ -340,7 +341,7 @@ class GoneJudge {
     };
     if (has_file || !std::ranges::all_of(lines, goes_on)) return {};
     if (!IsSilent() && !OmitsResignation(key)) return {};
-    return found("never takes back ", lines.front());
+    return found("never retracts ", lines.front());
   }
 
   const Baseline& baseline_;

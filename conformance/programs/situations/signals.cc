@@ -114,8 +114,8 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run, ProgramRunner& runner) {
   const int signal = LostSignal(trial);
   const std::string when = " if " + SignalName(signal) +
-                           " comes before it waits, after it has checked its flag: use ppoll, "
-                           "signalfd, a pipe or a timeout";
+                           " arrives after it checks its flag but before it waits; use ppoll, "
+                           "signalfd, a self-pipe or a timeout";
   if (!IsListed(signal, baseline.survived)) {
     const bool paused = trial.faults.front().kind == FaultKind::kHostDelay;
     const Nanos until_ns =
@@ -123,7 +123,7 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
     if (run.end_ns < until_ns) return {};
     return ProgramFinding{
         FindingKind::kNoEnd,
-        "it goes on until something else happens, such as the plan's next signal," + when,
+        "the program stays blocked until the next event, such as another signal," + when,
         "lost signal"};
   }
   if (run.ending != baseline.run.ending) return {};
@@ -136,8 +136,8 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
   if (!usual || usual->ending != run.ending) return {};
   const auto lacking = LinesOnlyIn(*usual, baseline.run, run, baseline);
   if (lacking.empty()) return {};
-  return ProgramFinding{FindingKind::kStopped, "it " + TextOfOmission(baseline, lacking) + when,
-                        "lost signal"};
+  return ProgramFinding{FindingKind::kStopped,
+                        "the program " + TextOfOmission(baseline, lacking) + when, "lost signal"};
 }
 
 MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,
@@ -160,15 +160,15 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   const auto whole = runner.Run(PlanOf(baseline.plan, before));
   if (!whole || whole->ending != run.ending) return {};
   const std::string signal = SignalName(fault.number);
-  const std::string why =
-      fmt::format(" when {} ends {} early, as if {} had passed: wait for the rest", signal,
-                  LibcCallName(cut->call), FormatDuration(cut->timeout_ns));
+  const std::string why = fmt::format(
+      " when {} interrupts {}, as if the full {} had passed; wait for the remaining time", signal,
+      LibcCallName(cut->call), FormatDuration(cut->timeout_ns));
   if (early && !ActsTooEarly(baseline, *cut, *whole)) {
-    return WrongAnswer("it goes on" + why, "cut wait");
+    return WrongAnswer("the program continues" + why, "cut wait");
   }
   const auto odd = LinesOnlyIn(run, baseline.run, *whole, baseline);
   if (odd.empty()) return {};
-  return WrongAnswer("it does " + QuotedLines(odd) + why, "cut wait", odd.front());
+  return WrongAnswer("the program produces " + QuotedLines(odd) + why, "cut wait", odd.front());
 }
 
 }  // namespace programs

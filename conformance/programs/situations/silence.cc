@@ -74,16 +74,16 @@ MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial, const Pr
   const std::string until = FormatDuration(run.end_ns / kSecond * kSecond);
   if (IsLongPause(trial)) {
     if (run.end_ns >= trial.faults.front().delay_ns) return {};
-    return WrongAnswer("it waits until " + until + " for the service, which does not answer, " +
-                           "and then goes on as if it had",
+    return WrongAnswer("the service does not reply, but after " + until +
+                           " the program stops waiting and continues as if it had a reply",
                        "silence");
   }
   std::string key;
   for (const Step& step : baseline.plan.steps) {
     if (IsChange(step) && step.key) key = *step.key;
   }
-  return WrongAnswer("it waits until " + until + " for a change of " + key +
-                         " that does not last, and then goes on as if it had come",
+  return WrongAnswer("the change of " + key + " is reverted immediately, but after " + until +
+                         " the program stops waiting and continues as if the change were in effect",
                      "silence");
 }
 

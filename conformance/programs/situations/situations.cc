@@ -15,7 +15,7 @@ MaybeFinding JudgeHandlesWithoutFault(const ProgramOutcome& run) {
   if (run.misuses.empty()) return {};
   const HandleMisuse& first = run.misuses.front();
   ProgramFinding finding = {first.is_closed ? FindingKind::kMisuses : FindingKind::kUnknownHandle,
-                            "without any fault, " + first.sentence, "without a fault"};
+                            "even without faults, " + first.sentence, "without a fault"};
   std::string_view trace = run.trace;
   for (int64_t number = 1; !trace.empty() && finding.line == 0; ++number) {
     const TraceLine line = TakeLine(trace);
@@ -53,10 +53,11 @@ std::vector<Trial> TrialsOfSituations(const Baseline& baseline) {
 std::vector<ProgramFinding> FindingsOfBaseline(const Baseline& baseline) {
   std::vector<ProgramFinding> findings;
   if (baseline.waits) {
-    findings.push_back({FindingKind::kNoEnd,
-                        "it survives " + LastSignalName(baseline.plan) + ", without any fault"});
+    findings.push_back({FindingKind::kNoEnd, "the program keeps running after " +
+                                                 LastSignalName(baseline.plan) +
+                                                 ", even without faults"});
   }
-  if (auto uncaught = JudgeUncaught({}, baseline.run, " without any fault"))
+  if (auto uncaught = JudgeUncaught({}, baseline.run, " even without faults"))
     findings.push_back(std::move(*uncaught));
   if (auto misuse = JudgeHandlesWithoutFault(baseline.run)) findings.push_back(std::move(*misuse));
   if (auto pile = JudgePiledUpHandles(baseline.run)) findings.push_back(std::move(*pile));

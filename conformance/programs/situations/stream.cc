@@ -74,11 +74,11 @@ MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial, const Pro
   return ProgramFinding{
       FindingKind::kNoEnd,
       fmt::format(
-          "after {} it goes on for all the {} in which {} changes every {}{}",
+          "after {}, the program keeps running for the whole {} during which {} changes every {}{}",
           LastSignalName(baseline.plan), FormatDuration(lasts_ns / kSecond * kSecond), key,
           FormatDuration(TimeOf(trial.steps.back()) - TimeOf(trial.steps.rbegin()[1])),
           starves
-              ? ": one cmap_dispatch does not return in all that time; dispatch one event at a time"
+              ? ": one cmap_dispatch does not return during that time; dispatch one event at a time"
               : ""),
       "stream"};
 }

@@ -237,7 +237,7 @@ ErrorOr<Occurrences> CountOccurrences(const Baseline& baseline, ProgramRunner& r
   const auto run = runner.Run(counted);
   if (!run) return Error(run.error());
   const auto record = ReadRun(run->trace);
-  if (!record) return Error("the trace of its baseline run cannot be read");
+  if (!record) return Error("cannot read the trace of the baseline run");
   return record->counts;
 }
 

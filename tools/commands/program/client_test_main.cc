@@ -41,7 +41,7 @@ std::string CopyCorpus(const std::string& from, const std::string& to) {
     fs::copy_file(entry.path(), fs::path(to) / entry.path().filename(), error);
     if (error) break;
   }
-  return error ? from + ": cannot be copied to " + to + ": " + error.message() : std::string();
+  return error ? "cannot copy " + from + " to " + to + ": " + error.message() : std::string();
 }
 
 // Three quarters of the test's timeout, so that findings are written before Bazel ends the test.

@@ -21,9 +21,9 @@ std::string RealCorosyncOptions::Words() const {
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options) {
   line.AddFlag("--corosync", takes::kBuild, options.build, kMachinesCorosync,
-               "The real corosync serves the program: the machine's, or --corosync=BUILD");
+               "Use a real corosync: the installed one, or the one in --corosync=BUILD");
   line.AddOption("--config", takes::kInputFile, options.configuration,
-                 "The configuration of that corosync; each of its nodes is in the world");
+                 "corosync.conf for --corosync; every node that it lists is started");
 }
 
 ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options) {
@@ -43,8 +43,9 @@ ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options
     std::fprintf(stderr, "cmapsim: note: %s\n",
                  NoteOnConversion("--config=" + options.configuration).c_str());
   }
-  std::fprintf(stderr, "cmapsim: %s%s, but log, state and watchdog are the world's\n",
-               option.c_str(), is_converted ? "as converted" : "as it is");
+  std::fprintf(
+      stderr, "cmapsim: %s%s, except that cmapsim overrides the log, state and watchdog settings\n",
+      option.c_str(), is_converted ? "used as converted" : "used unchanged");
   auto setup = SetUpCorosync(*build, *text);
   if (!setup || setup->nodes.size() <= kMostNodes) return setup;
   return Error(option + "has " + std::to_string(setup->nodes.size()) + " nodes; expected at most " +

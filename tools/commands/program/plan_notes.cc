@@ -58,9 +58,10 @@ std::map<int64_t, std::string_view> ResultsOfOtherActors(std::string_view trace)
 std::string AdviceOnRefusedStep(const Step& step, std::string_view result, const PlanUse& use) {
   if (result != "CS_ERR_ACCESS" || !step.key || !ServiceMay(step.op)) return {};
   if (use.service == PlanUse::kRealOfLibrary || use.service == PlanUse::kRealOfProgram)
-    return "; a client takes this step for a real corosync, and clients cannot change " + *step.key;
+    return "; with a real corosync, a client performs this step, and clients cannot change " +
+           *step.key;
   if (step.by != Actor::kPeer) return {};
-  return "; clients cannot change " + *step.key + ", `by: service` can";
+  return "; clients cannot change " + *step.key + ", so use `by: service`";
 }
 
 bool EndsOrStopsService(const FaultRow* row) {
@@ -92,14 +93,14 @@ class ServiceLife {
       const bool changes =
           step.joined ? left_.erase(step.node) > 0 : left_.insert(step.node).second;
       if (changes || !is_known_ || has_acted_ || adds_nodes_) return {};
-      return step.joined ? "the node was running" : "the node had left";
+      return step.joined ? "the node was already running" : "the node had already left";
     }
     if (step.op != Op::kService) return {};
     has_acted_ = true;
     const State before = std::exchange(state_, StateAfter(step.action));
     if (state_ != before || !is_known_) return {};
-    if (state_ == kRunning) return "the service was running";
-    return state_ == kStopped ? "the service was stopped" : "the service was dead";
+    if (state_ == kRunning) return "the service was already running";
+    return state_ == kStopped ? "the service was already stopped" : "the service was dead";
   }
 
  private:
@@ -146,7 +147,7 @@ Notes NotesOnIneffectiveDeletions(const Plan& plan, const PlanUse& use) {
   Notes notes;
   for (const std::string& name : cmap::IdleRemovals(plan))
     notes.push_back(
-        NoteOfNoEffect(name + " in `removed_keys`", "a fresh corosync has no such key"));
+        NoteOfNoEffect(name + " in `removed_keys`", "a newly started corosync has no such key"));
   if (std::ranges::none_of(plan.steps, deletes)) return notes;
   std::set<std::string> keys;
   cmap::FirstKeysOf(plan).ForEach(
@@ -179,8 +180,7 @@ Notes NotesOnIneffectiveSwitches(const Schedule& schedule, std::string_view trac
   }
   Notes notes;
   if (schedule.one_in > 0 && !has_any)
-    notes.push_back(
-        NoteOfNoEffect("`one_in` of `schedule`", "it never switched to another thread"));
+    notes.push_back(NoteOfNoEffect("`one_in` of `schedule`", "the run never switched threads"));
   for (size_t i = 0; i < schedule.switches.size(); ++i) {
     const Switch& wanted = schedule.switches[i];
     // Accept a later call too, because a switch is postponed if another happens at the same call.
@@ -189,10 +189,9 @@ Notes NotesOnIneffectiveSwitches(const Schedule& schedule, std::string_view trac
       taken.erase(found);
       continue;
     }
-    notes.push_back(
-        NoteOfNoEffect("switch " + std::to_string(i) + " of `schedule`",
-                       "task " + std::to_string(wanted.task) +
-                           " did not wait for its turn there, or the run ended before"));
+    notes.push_back(NoteOfNoEffect("switch " + std::to_string(i) + " of `schedule`",
+                                   "task " + std::to_string(wanted.task) +
+                                       " was not runnable at that call, or the run ended earlier"));
   }
   return notes;
 }
@@ -203,15 +202,15 @@ Notes NotesOnWhatRealCorosyncIgnores(const Plan& plan) {
   const std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
   if (plan.keys && (keys.empty() || std::ranges::count(keys, kIcmap, &FirstKey::map) > 0)) {
     notes.emplace_back(
-        "`keys` did not replace the initial keys: a real corosync keeps its own; expected "
-        "`added_keys`");
+        "`keys` did not replace the initial keys: a real corosync keeps its own; use `added_keys`");
   }
   for (const FirstKey& first : keys) {
     if (first.map != kIcmap) {
-      notes.push_back("the statistic " + first.key + " was not set: a real corosync has its own");
+      notes.push_back("the statistic " + first.key +
+                      " was not set: a real corosync computes its own statistics");
     } else if (first.read_only && !IsReadOnlyInCorosync(first, plan.corosync)) {
       notes.push_back(NoteOfNoEffect("`read_only` of " + first.key,
-                                     "a real corosync decides itself which keys are read-only"));
+                                     "a real corosync decides which keys are read-only"));
     }
   }
   for (const Step& step : plan.steps) {
@@ -219,7 +218,7 @@ Notes NotesOnWhatRealCorosyncIgnores(const Plan& plan) {
     const bool is_member = step.op == Op::kMember;
     notes.push_back(
         NoteOfNoEffect((is_member ? "`address` of " : "`name` of ") + DescribeStep(step) + ",",
-                       is_member ? "a real node has the address of --config"
+                       is_member ? "a real node gets its address from --config"
                                  : "a real corosync sees the name of the real process"));
   }
   return notes;
@@ -228,29 +227,30 @@ Notes NotesOnWhatRealCorosyncIgnores(const Plan& plan) {
 Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
   Notes notes;
   if (plan.clock_jumps && use.service != PlanUse::kRealOfLibrary) {
-    notes.push_back(
-        NoteOfNoEffect("`jumps` of `clock`", "it is for a library with a real service"));
+    notes.push_back(NoteOfNoEffect("`jumps` of `clock`",
+                                   "it applies only to library tests with a real service"));
   }
   const bool is_of_library = !std::ranges::all_of(plan.steps, &IsOtherStep);
   if (plan.watch_process && !is_of_library)
-    notes.push_back(NoteOfNoEffect("`watch_process`", "it is for a library"));
+    notes.push_back(NoteOfNoEffect("`watch_process`", "it applies only to library tests"));
   if (plan.schedule.at_copies && (!is_of_library || use.service != PlanUse::kSimulated))
-    notes.push_back(
-        NoteOfNoEffect("`at_copies`", "it is for a library with the simulated service"));
+    notes.push_back(NoteOfNoEffect("`at_copies`",
+                                   "it applies only to library tests with the simulated service"));
   if (use.service == PlanUse::kSimulated) return notes;
   const bool is_served = use.service == PlanUse::kOfServe;
   if (!is_served && plan.corosync != kUsualRelease &&
       FindRelease(CorosyncVersion(use.build.daemon, use.build.libraries).value_or("")) !=
           plan.corosync) {
     notes.push_back(NoteOfNoEffect("`corosync: " + std::string(RowOf(plan.corosync).version) + "`",
-                                   "only the simulated service imitates a version"));
+                                   "only the simulated service can emulate a version"));
   }
   if (use.service == PlanUse::kRealOfProgram) {
     AppendNotesUpToLimit(notes, NotesOnWhatRealCorosyncIgnores(plan), "settings had no effect");
     return notes;
   }
-  const std::string_view why = is_served ? "`serve` follows the real clock"
-                                         : "a library has it only with the simulated service";
+  const std::string_view why = is_served
+                                   ? "`serve` uses the real clock"
+                                   : "library tests support it only with the simulated service";
   if (plan.clock_reading_ns.value_or(0) > 0) notes.push_back(NoteOfNoEffect("`clock`", why));
   if (plan.horizon_ns > 0) notes.push_back(NoteOfNoEffect("`horizon`", why));
   return notes;
@@ -281,7 +281,7 @@ PlanReview ReviewPlan(const Plan& plan, std::string_view trace, const PlanUse& u
     const auto result = results.find(step.id);
     if (result == results.end()) {
       Notes& list = until_ns && step.after_ns >= until_ns ? too_late : unreached;
-      list.push_back(DescribeStep(step) + ", was never reached: the run ended before");
+      list.push_back(DescribeStep(step) + ", was never reached: the run ended earlier");
     } else if (result->second != "CS_OK") {
       Notes& list = EffectOf(step.op) == OpEffect::kReads ? failed_reads : failed;
       list.push_back(DescribeStep(step) + ", failed: " + std::string(result->second) +
@@ -289,15 +289,14 @@ PlanReview ReviewPlan(const Plan& plan, std::string_view trace, const PlanUse& u
     }
   }
   Notes missed;
-  AppendNotesUpToLimit(missed, never, "faults never injected");
-  AppendNotesUpToLimit(missed, failed, "steps of others failed");
-  AppendNotesUpToLimit(missed, NotesOnIneffectiveSteps(plan, trace, use),
-                       "steps of others had no effect");
-  AppendNotesUpToLimit(missed, unreached, "steps of others were never reached");
+  AppendNotesUpToLimit(missed, never, "faults were never injected");
+  AppendNotesUpToLimit(missed, failed, "steps failed");
+  AppendNotesUpToLimit(missed, NotesOnIneffectiveSteps(plan, trace, use), "steps had no effect");
+  AppendNotesUpToLimit(missed, unreached, "steps were never reached");
   Notes notes = IgnoredSettings(plan, use);
-  AppendNotesUpToLimit(notes, failed_reads, "reads of others failed");
+  AppendNotesUpToLimit(notes, failed_reads, "read steps failed");
   AppendNotesUpToLimit(notes, NotesOnIneffectiveDeletions(plan, use), "deletions had no effect");
-  AppendNotesUpToLimit(notes, too_late, "steps of others come after --until");
+  AppendNotesUpToLimit(notes, too_late, "steps are scheduled after --until");
   if (use.shows_switches && plan.schedule != Schedule())
     AppendNotesUpToLimit(notes, NotesOnIneffectiveSwitches(plan.schedule, trace),
                          "switches had no effect");

@@ -118,28 +118,28 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.TakeProgram(options.program);
   line.OnlyFor(kSweepProgram | kFuzzProgram);
   line.AddOption("--plan", takes::kInputFile, options.plan,
-                 "For programs: initial keys, steps of others, and faults for every run");
+                 "For programs: initial keys, steps of other clients, and faults for every run");
   line.AddFlag("--unfair", options.unfair,
-               "For programs: also faults that no correct kernel and service show");
-  line.AddRepeatable(
-      "--env", "NAME=VALUE", options.variables,
-      "For programs: give it this variable; NAME alone takes its value here. Repeatable");
+               "For programs: also inject faults that a correct kernel or service never causes");
+  line.AddRepeatable("--env", "NAME=VALUE", options.variables,
+                     "For programs: set an environment variable; a bare NAME passes on its current "
+                     "value; repeatable");
   AddCorosyncOptions(line, options.corosync);
   line.AllowAlone("--corosync", kMachinesCorosync);
   AddWritableOption(line);
   line.AlsoFor(kSweepCluster | kFuzzClusters, {"--corosync", "--writable"});
   AddExpectationOptions(line, options.expectations);
   line.AddOption("--baseline", takes::kInputDirectory, options.known,
-                 "For programs: an earlier directory of findings; only new ones are findings");
+                 "For programs: ignore the findings that are already in this directory");
   line.AddOption("--snapshot", "PLACE", options.snapshot,
-                 "For programs: where runs fork, so that what comes before is done once: main, "
+                 "For programs: where to take the snapshot from which each run starts: main, "
                  "first-cmap-call, or a function of the program (default: first-cmap-call)");
   line.AddOption("--cpu-limit", "DURATION", options.cpu_limit,
-                 "For programs: processor time between two calls (default: 2s)");
+                 "For programs: maximum CPU time between two calls (default: 2s)");
   line.AddOption("--memory-limit", "SIZE", options.memory_limit,
-                 "For programs: memory of each process (default: 2GiB)");
+                 "For programs: maximum memory per process (default: 2GiB)");
   line.AddOption("--output-limit", "SIZE", options.output_limit,
-                 "For programs: what one run can print (default: 16MiB)");
+                 "For programs: maximum output per run (default: 16MiB)");
 }
 
 std::vector<ProgramRunner*> ProgramSearch::runners() const {
@@ -151,7 +151,7 @@ std::vector<ProgramRunner*> ProgramSearch::runners() const {
 ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const ProgramLine& options,
                                             const PlanChange& change) {
   if (options.program.empty()) {
-    return Error("a program is required: expected it after --, with its arguments");
+    return Error("a program is required; give it and its arguments after --");
   }
   const auto file = FindProgram(options.program.front());
   if (!file) return Error(file.error());

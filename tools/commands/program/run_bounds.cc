@@ -28,11 +28,13 @@ bool HasEnding(const RunResult& run, EndingKind kind) { return run.ending.kind =
 
 std::string ExplainTimeBound(const RunBounds& bounds) {
   const std::string until = FormatDuration(bounds.until_ns);
-  if (bounds.until_by == TimeBoundSource::kUser) return "it was still running: --until=" + until;
+  if (bounds.until_by == TimeBoundSource::kUser)
+    return "the program was still running at --until=" + until;
   const std::string when = bounds.until_by == TimeBoundSource::kPlan
                                ? "at the plan's horizon of " + until
                                : "after " + until + ", the default of --until";
-  return "it was still running " + when + "; set --until=DURATION to the time that it should run";
+  return "the program was still running " + when +
+         "; set --until=DURATION to the time that it should run";
 }
 
 std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
@@ -41,43 +43,41 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
            "there is no such limit";
   }
   if (run.ending.limit == RunLimit::kOutput) {
-    return "it wrote more than " + FormatSize(bounds.output_limit) +
+    return "the program wrote more than " + FormatSize(bounds.output_limit) +
            "; --output-limit=SIZE changes the limit, and 0 disables it";
   }
   if (run.ending.limit == RunLimit::kProcesses) {
-    return "it and its children were more than " + std::to_string(MostThreadsFor(1)) +
-           " processes at once";
+    return "the program and its children had more than " + std::to_string(MostThreadsFor(1)) +
+           " processes or threads at the same time";
   }
   if (run.ending.limit == RunLimit::kCpuTime) {
-    return "it computed for more than " + FormatDuration(bounds.cpu_limit_ns) +
+    return "the program computed for more than " + FormatDuration(bounds.cpu_limit_ns) +
            " without a call; --cpu-limit=DURATION changes the limit, and 0 disables it";
   }
-  return "it took more than " + FormatDuration(bounds.real_limit_ns) +
-         " of real time, which says nothing about the program; --real-limit=DURATION changes the "
+  return "the run took more than " + FormatDuration(bounds.real_limit_ns) +
+         " of real time, which need not be the program's fault; --real-limit=DURATION changes the "
          "limit, 0 disables it, and --until=DURATION ends the run sooner";
 }
 
 std::string ExplainKindOfEnding(const RunResult& run, const RunBounds& bounds, bool has_plan) {
   if (HasEnding(run, EndingKind::kDeadlock) && ParseSignal(run.ending.waits_in))
-    return "it was stopped, and nobody sends it SIGCONT";
+    return "the program was stopped, and no process is left to send it SIGCONT";
   if (run.ending.signal == SIGKILL) {
-    return "it was killed: by itself, by a process that it has started, by the plan, or from "
-           "outside";
+    return "the program was killed by itself, by one of its children, by the plan, or from outside";
   }
   if (HasEnding(run, EndingKind::kDeadlock)) {
-    return has_plan
-               ? "it waits for what never comes: no step of the plan is left (only {op: input} "
-                 "steps write to its standard input)"
-               : "it waits for what never comes";
+    return has_plan ? "the program is blocked, and the plan has no more steps that could wake it "
+                      "(only {op: input} steps write to its standard input)"
+                    : "the program is blocked, and nothing can wake it";
   }
   if (HasEnding(run, EndingKind::kStall))
-    return "it keeps waking and waiting, up to the plan's horizon";
+    return "the program kept waking up and waiting again until the plan's horizon";
   if (HasEnding(run, EndingKind::kLivelock)) {
-    return "it makes calls without end and never waits: more than " +
-           std::to_string(bounds.call_limit) +
-           "; --call-limit=N changes the limit, and 0 disables it";
+    return "the program made more than " + std::to_string(bounds.call_limit) +
+           " calls without waiting; --call-limit=N changes the limit, and 0 disables it";
   }
-  if (HasEnding(run, EndingKind::kHang)) return "it sleeps where its world does not see it";
+  if (HasEnding(run, EndingKind::kHang))
+    return "the program is blocked in a call that cmapsim does not intercept";
   if (HasEnding(run, EndingKind::kUntil)) return ExplainTimeBound(bounds);
   if (HasEnding(run, EndingKind::kLimit)) return ExplainLimit(run, bounds);
   return {};
@@ -101,8 +101,8 @@ void AddBoundOptions(CommandLine& run, BoundOptions& options) {
       "End the run after this much real time, with status 2; 0 for no limit (default: 10m; with "
       "--real-time no limit)");
   run.AddOption("--output-limit", "SIZE", options.output_limit,
-                "End the run when it and its children have written more than this; 0 for no limit "
-                "(default: 1GiB)");
+                "End the run when the program and its children have written more than this; 0 for "
+                "no limit (default: 1GiB)");
 }
 
 ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool real_time) {
@@ -112,8 +112,7 @@ ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool 
   const auto until_ns =
       DurationOf("--until", options.until, plan.horizon_ns > 0 ? plan.horizon_ns : kDefaultUntil);
   if (!until_ns) return Error(until_ns.error());
-  if (*until_ns == 0)
-    return Error("--until: 0 is no bound; expected a longer duration, such as 2h");
+  if (*until_ns == 0) return Error("--until: the duration must be greater than 0, such as 2h");
   bounds.until_ns = *until_ns;
   bounds.call_limit = options.call_limit.value_or(kDefaultCallLimit);
   const auto cpu_ns = DurationOf("--cpu-limit", options.cpu_limit, kDefaultCpuLimit);
@@ -128,8 +127,8 @@ ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool 
     const auto size = ParseSize(options.output_limit);
     if (!size) {
       return Error("--output-limit: \"" + options.output_limit +
-                   "\" is not a size; expected a number of bytes, or one with KiB, MiB or "
-                   "GiB, such as 10MiB");
+                   "\" is not a size; expected a number of bytes, optionally with KiB, MiB or GiB, "
+                   "such as 10MiB");
     }
     bounds.output_limit = *size;
   }

@@ -67,13 +67,13 @@ ErrorOr<FindingsToRepeat> ReadFindingsToRepeat(const std::string& directory, Tra
       continue;
     }
     ++read.of_other_transport;
-    Inform("cmapsim: --again: " + id +
-           " is left out: expected --transport=" + std::string(TransportName(plan->transport)));
+    Inform("cmapsim: --again: " + id + " is skipped, because it needs --transport=" +
+           std::string(TransportName(plan->transport)));
   }
   if (!read.findings.empty()) return read;
   return Error("--again=" + directory +
-               ": there is no finding to run again; expected the directory of a finding, or the "
-               "one above it, such as cmapsim-findings/PROGRAM");
+               ": there is no finding to repeat; expected the directory of a finding, or its "
+               "parent, such as cmapsim-findings/PROGRAM");
 }
 
 ErrorOr<void> ApplyOptionsToPlan(const ProgramSweepLine& options, Plan& plan) {
@@ -154,19 +154,19 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
         common.findings + "/" + search->command.Name(report->baseline.run.trace) + ".clusters";
     const auto written = WriteDegradedRuns(directory, report->degraded);
     report->baseline.told.push_back(
-        "in degraded clusters only crashes and tracebacks count; " +
-        (written ? "read what it printed there in " + directory
-                 : "what it printed there could not be saved: " + written.error()));
+        "in degraded clusters, only crashes and tracebacks are findings; " +
+        (written ? "review the program's output in " + directory
+                 : "the program's output could not be saved: " + written.error()));
   }
   const SweepCounts& counts = report->singles;
   std::string head;
   if (sweep.faults) head += "only faults that match " + options.faults + "\n";
   if (sweep.shard.total > 1)
-    head += fmt::format("part {}/{}\n", sweep.shard.index + 1, sweep.shard.total);
+    head += fmt::format("shard {}/{}\n", sweep.shard.index + 1, sweep.shard.total);
   const bool is_sample = report->not_in_sample > 0;
   head += FormatSweepCounts("one at a time", counts, is_sample);
   if (options.pairs) head += FormatSweepCounts("two at a time", report->pairs, is_sample);
-  for (const std::string& one : counts.not_taken) head += "not taken: " + one + "\n";
+  for (const std::string& one : counts.not_taken) head += "not injected: " + one + "\n";
   const std::string stopped = fmt::format("{} (after {} of {})", SearchLimits::WhyStopped(),
                                           counts.runs + report->pairs.runs,
                                           Count(counts.faults + report->pairs.faults, "run"));
@@ -178,8 +178,8 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   }
   // With --transport, the user has selected the findings.
   if (problem.empty() && again->of_other_transport > 0 && options.transport == "both") {
-    problem = "--again left out " + Count(again->of_other_transport, "finding") +
-              " of the other transport; check each transport with --transport";
+    problem = "--again skipped " + Count(again->of_other_transport, "finding") +
+              " for the other transport; check each transport with --transport";
   }
   return ReportProgramFindings(
       common, *search,
@@ -198,9 +198,9 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
 
 void AddProgramSweepOptions(CommandLine& line, ProgramSweepLine& options) {
   AddProgramOptions(line, options.program);
-  line.AddOption("--again", takes::kInputDirectory, options.again,
-                 "For programs: inject only the faults of a finding, or of a directory of them, to "
-                 "check a fix");
+  line.AddOption(
+      "--again", takes::kInputDirectory, options.again,
+      "For programs: verify a fix by injecting only the faults of the findings in this directory");
   line.AddOption(
       "--faults", "GLOB", options.faults,
       "For programs: inject only the faults that match, such as 'service.*' (default: *)");

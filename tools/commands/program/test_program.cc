@@ -70,7 +70,7 @@ ErrorOr<int> RunInSandbox(const TestProgram& tests, Isolation& isolation) {
 ErrorOr<int> RunWrapper(TestProgram wrapper, Isolation& isolation) {
   std::string path = "/tmp/cmapsim-wrapper-XXXXXX";
   const int fd = mkstemp(path.data());
-  if (fd < 0) return SystemError("cannot make a file in /tmp");
+  if (fd < 0) return SystemError("cannot create a file in /tmp");
   fchmod(fd, S_IRUSR | S_IWUSR);  // whatever the umask is
   close(fd);
   const std::string first_line = wrapper.preload + "\n";
@@ -81,8 +81,7 @@ ErrorOr<int> RunWrapper(TestProgram wrapper, Isolation& isolation) {
   unlink(path.c_str());
   if (!status || *status != 0 || has_tested) return status;
   return Error(wrapper.arguments.front() +
-               " has exited with 0 at its second start, but no test program has run under this "
-               "command; with --env=CMAPSIM_TESTS=1 it starts only once");
+               " exited with 0 when it was restarted, but no test program has run; use --env=CMAPSIM_TESTS=1 to start it only once");
 }
 
 }  // namespace
@@ -93,7 +92,8 @@ ErrorOr<std::string> FindTestHost() {
   std::string library = FirstLineOf(file);
   if (!library.empty()) return library;
   return Error(std::string(kWrapperFile) + "=" + file +
-               ": cannot be read; expected the file of a `cmapsim run` that has not ended");
+               ": cannot read the file, which exists only while the `cmapsim run` that created it "
+               "is running");
 }
 
 ErrorOr<void> ExecWithoutSandboxIfRequested(const TestProgram& tests) {
@@ -110,7 +110,7 @@ ErrorOr<void> ExecWithoutSandboxIfRequested(const TestProgram& tests) {
 ErrorOr<void> UseCorosync(const CorosyncSetup& corosync, TestProgram& tests) {
   if (std::getenv("CMAPSIM_NO_FORK") != nullptr) {
     return Error(
-        "CMAPSIM_NO_FORK: is for the simulated service; unset it, or leave --corosync out");
+        "CMAPSIM_NO_FORK works only with the simulated service; unset it, or omit --corosync");
   }
   for (const std::string& variable : VariablesOf(corosync)) tests.variables.push_back(variable);
   return {};

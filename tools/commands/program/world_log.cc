@@ -23,7 +23,7 @@ ErrorOr<std::string> ReadWorldLog(const std::string& path) {
   std::string_view rest = *log;
   if (ParseNumber<int64_t>(TakeTo(rest, " ")) && ParseNumber<int64_t>(TakeTo(rest, " ")))
     return log;
-  return Error("line 1 is no system call; expected a file that --world-log has written");
+  return Error("line 1 is not a system call; expected a file written by --world-log");
 }
 
 std::string FirstDifference(std::string_view earlier, std::string_view log) {

@@ -18,10 +18,10 @@ count_runs() {
 test_case 'a loop over keys is a loop'
 count_runs -- corosync-cmapctl
 ((runs <= 730)) || fail "$last" "$runs runs"
-says '--every-point takes all'
+says '--every-point tests them all'
 count_runs --every-point -- corosync-cmapctl
 ((runs >= 4000)) || fail "$last" "$runs runs"
-[[ $err != *'leaves out'* ]] || fail "$last" "$err"
+[[ $err != *'the sweep skips'* ]] || fail "$last" "$err"
 
 test_case 'a defect at one key of the loop is still found'
 for where in last type name place; do
@@ -51,6 +51,6 @@ each=$(((faults - of_85_runs) / 85))
 
 test_case 'a program whose threads end keeps its snapshot'
 sweep 0 --faults='host.mmap.*' -- fixtures/programs/joins_threads
-[[ $out != *'no run began'* ]] || fail "$last" "$out"
+[[ $out != *'cannot use a snapshot'* ]] || fail "$last" "$out"
 
 finish

@@ -47,7 +47,7 @@ if is_long_part; then
   run 1 --corosync --plan="$finding/plan.yaml" -- $report link
   [[ $err != *'had no effect'* ]] || fail "$last" "$err"
   search 1 '1 finding' sweep --corosync --again="$finding" -- $report link
-  search 2 'expected --corosync' sweep --again="$finding" -- corosync-cmapctl
+  search 2 'add --corosync' sweep --again="$finding" -- corosync-cmapctl
   sweep 0 'corosync-quorumtool ends by SIGSEGV' 'host.malloc*' -- sh -c 'corosync-quorumtool -s >/dev/null; exit'
   sweep 0 'defects of libcmap or libqb' 'host.send.errno ENOBUFS*' \
     -- python3 -c 'import subprocess; exit(subprocess.run(["corosync-quorumtool"], capture_output=True).returncode)'
@@ -72,7 +72,7 @@ search 0 '' fuzz --corosync "$short" --runs=4 --jobs=1 -- $member waits
 test_case 'a sample is never complete'
 echo '{cmapsim: 1, steps: [{op: signal, signal: SIGTERM, after: 1500ms}]}' >"$work/shorter.yaml"
 sweep 0 ': a sample' 'host.*' --plan="$work/shorter.yaml" -- $member waits
-sample='^no finding in a sample: ([0-9]+) of ([0-9]+) faults; --every-point takes all$'
+sample='^no finding in a sample: ([0-9]+) of ([0-9]+) faults; --every-point injects them all$'
 [[ $(grep -v '^cmapsim: \|^sweep' <<<"$out" | tail -n 1) =~ $sample && $out != *complete* &&
   ${BASH_REMATCH[1]} -lt ${BASH_REMATCH[2]} ]] || fail "$last" 'no sample in the last line' "$out"
 # --for takes no sample, so the shards with and without it divide different faults.
@@ -86,7 +86,7 @@ says '2.json is a foreign shard'
 test_case 'real programs'
 
 out=$("$cmapsim" sweep --output="$work/findings" -- corosync-quorumtool -s 2>&1)
-[[ $out == *'--corosync gives it all services'* ]] || fail 'no advice' "$out"
+[[ $out == *'use --corosync to get all services'* ]] || fail 'no advice' "$out"
 sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-quorumtool -s
 sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-cfgtool -s
 run 1 --corosync --plan="$plans/quorumtool-without-memory.yaml" -- corosync-quorumtool -s
@@ -97,7 +97,7 @@ has() { # has PROGRAM [root]
   echo "left out: $1 is not installed, or needs root"
   return 1
 }
-daemon='it is a daemon'
+daemon='the program is a daemon'
 if has corosync-notifyd; then
   sweep 0 "$daemon" 'service kill' "$short" -- corosync-notifyd -f -o -n
   run 0 --corosync --plan="$plans/quorum-never-told.yaml" -- corosync-notifyd -f -o -n

@@ -25,13 +25,13 @@ wrong_and_right() {
 test_case 'each wrong client has one finding, and its right version has none'
 wrong_and_right <<'END'
 frees_twice|service.reply.*|crash: cmap_get_string
-retries_at_once|service.accept.*|retries without a pause: cmap_initialize|it tries to connect 25 times
+retries_at_once|service.accept.*|retries without a pause: cmap_initialize|tries to connect 25 times
 takes_one_event|host.epoll_wait.delay|silently stopped
 works_in_handler|host.signal*|no end after signal
 starves_signal|peer set * steadily|no end after signal|one cmap_dispatch does not return
 starts_thread_early|schedule|silently stopped
 misses_new_member|peer set uint64, *|silently stopped|it tracks without CMAP_TRACK_ADD
-reads_beside_callback|peer set* between two calls|silently stopped|threads use one handle at once
+reads_beside_callback|peer set* between two calls|silently stopped|threads use the same handle concurrently
 trusts_event|slow callback*|crash: cmap_get_uint32|slow callback + peer delete, slow callback + peer set string
 END
 wrong_and_right --corosync <<'END'
@@ -47,7 +47,7 @@ search 1 'with schedule' fuzz --runs=200 -- "$clients/starts_thread_early_wrong"
 
 test_case 'syslog is no pause'
 sweep 1 --faults='service.accept.*' -- "$clients/retries_at_once_wrong" logs
-prints 'it tries to connect 25 times without a pause'
+prints 'tries to connect 25 times without a pause'
 sweep 0 --faults='service.accept.*' -- "$clients/retries_at_once_right" logs
 
 test_case 'wrong handles in the run without faults'
@@ -70,15 +70,15 @@ done <<'END'
 empties_file|service.reply.*|emptied file|leaves limit.txt empty
 ends_at_signal|host.signal*|silently stopped|when SIGHUP interrupts poll
 file_gets_old|service kill*|cannot recover|does not read app.limit again
-finalizes_twice|service.reply.*|handle used after finalize|it calls cmap_finalize with a handle
+finalizes_twice|service.reply.*|handle used after finalize|calls cmap_finalize with a handle
 forgets_to_read|service kill*|cannot recover|does not read app.limit again
 keeps_tail|peer set* between two calls|wrong answer|the end of the old value is still in its buffer
-leaves_connection|service.accept.delay|left open|1 fds
-list_ends_early|peer delete between two calls|wrong answer|is deleted after cmap_iter_next has named it
+leaves_connection|service.accept.delay|left open|1 file descriptor
+list_ends_early|peer delete between two calls|wrong answer|is deleted after cmap_iter_next has listed it
 lists_before_tracking|peer set* between two calls|wrong answer|before it calls cmap_track_add
 polls_other_descriptor|peer set*|silently stopped|but never reads an event
 reads_before_tracking|peer set* between two calls|wrong answer|before it calls cmap_track_add
-trusts_length|peer set* between two calls|wrong answer|neither for the old value nor for the new one
+trusts_length|peer set* between two calls|wrong answer|matches neither the old nor the new value
 END
 for client in empties_file file_gets_old finalizes_twice leaves_connection; do
   sweep 0 --faults='service*' -- "$clients/${client}_right"
@@ -101,7 +101,7 @@ while IFS='|' read -r client finding words; do
 done <<'END'
 expects_bytes|crash|with peer set binary
 tracks_no_add|silently stopped|without CMAP_TRACK_ADD
-tracks_prefix|wrong answer|it takes app.limitcmapsim for app.limit
+tracks_prefix|wrong answer|mistakes app.limitcmapsim for app.limit
 END
 sweep 0 --faults='*peer*' --plan="$work/limit.yaml" -- "$clients/watcher_right"
 
@@ -123,11 +123,11 @@ added_keys: [{key: app.text, value: 'string:"open"'}, {key: app.limit.a, value: 
 steps: [{op: set, by: peer, after: 5s, key: disk.released, value: uint8:1}]
 END
 wrong_and_right --plan="$work/situations.yaml" <<'END'
-cuts_text|peer set string|wrong answer|it shows "text -" after changes of app.text
-keeps_count|peer delete*|wrong answer|it shows "2 limits" after changes of
-misses_signal|host.signal*waits|no end after signal|if SIGTERM comes before it waits
-takes_silence|peer delete*|wrong answer|for a change of disk.released that does not last
-wakes_early|host.signal*sleep|wrong answer|when SIGUSR1 ends sleep early
+cuts_text|peer set string|wrong answer|shows "text -" after changes of app.text
+keeps_count|peer delete*|wrong answer|shows "2 limits" after changes of
+misses_signal|host.signal*waits|no end after signal|if SIGTERM arrives after it checks its flag
+takes_silence|peer delete*|wrong answer|the change of disk.released is reverted
+wakes_early|host.signal*sleep|wrong answer|when SIGUSR1 interrupts sleep, as if
 END
 
 test_case 'a callback of Python that ends with an exception'
@@ -139,7 +139,7 @@ steps:
 END
 size=(--faults='peer set string' --plan="$work/size.yaml" -- /usr/bin/python3 "$clients/throws_in_callback.py")
 sweep 1 "${size[@]}" wrong
-prints 'an exception leaves its callback, which loses the change: "ValueError'
+prints 'an exception escapes from the callback, so the change is lost: "ValueError'
 sweep 0 "${size[@]}" right
 
 test_case 'a key that others change, and that the program does not track'
@@ -149,7 +149,7 @@ added_keys: [{key: app.role, value: 'string:"active"'}]
 steps: [{op: set, by: peer, after: 2m, key: app.role, value: 'string:"passive"'}]
 END
 sweep 1 --faults='*peer*' --plan="$work/role.yaml" -- "$clients/keeps_old_role_wrong"
-prints 'it connects again, but then does not read app.role again'
+prints 'reconnects, but does not read app.role again'
 sweep 0 --faults='*peer*' --plan="$work/role.yaml" -- "$clients/keeps_old_role_right"
 
 test_case 'programs that go on after a failure, and have lost something by it'
@@ -162,9 +162,9 @@ steps:
   - {op: signal, signal: SIGTERM, after: 200s}
 END
 wrong_and_right --plan="$work/soon.yaml" <<'END'
-drops_events|host.malloc*|wrong answer|it has no memory for an event
-keeps_mark|service.reply.*|lost change|leaves alerts.muted at uint8:1
-listener_ends|service.reply.*|silently stopped|long after the fault it does not print
+drops_events|host.malloc*|wrong answer|an allocation fails while the program handles an event
+keeps_mark|service.reply.*|lost change|leaves alerts.muted set to uint8:1
+listener_ends|service.reply.*|silently stopped|long after the fault it still does not print
 END
 
 test_case 'run notes events that are never read'

@@ -15,26 +15,26 @@ faults='service.*'
 sweep() { search "$1" "$2" sweep --faults="$faults" "${@:3}"; }
 
 test_case 'the baseline run must meet the expectations'
-sweep 2 'not as expected: no line that it prints matches ^nothing' --expect-output='^nothing' -- "${version[@]}"
-sweep 2 'key totem.version is uint32:2 at its end, expected 3' --expect-key=totem.version=3 -- "${version[@]}"
-sweep 2 'key a.b is not in the map' --expect-key=a.b=3 -- "${version[@]}"
-sweep 2 'the check ended with status 3: so it is' --check='echo so it is; exit 3' -- "${version[@]}"
-sweep 2 'expected exit 3' --expect-exit=3 -- "${version[@]}"
+sweep 2 'not met even without faults: no line of output matches ^nothing' --expect-output='^nothing' -- "${version[@]}"
+sweep 2 'key totem.version is uint32:2 at the end of the run; expected 3' --expect-key=totem.version=3 -- "${version[@]}"
+sweep 2 'key a.b is missing' --expect-key=a.b=3 -- "${version[@]}"
+sweep 2 'the --check command failed with status 3: so it is' --check='echo so it is; exit 3' -- "${version[@]}"
+sweep 2 'expected status 3' --expect-exit=3 -- "${version[@]}"
 sweep 2 'expected KEY=VALUE' --expect-key=a.b -- "${version[@]}"
 if [[ -x /usr/sbin/corosync ]]; then
   write_plan 'steps: [{op: service, action: kill}]'
-  sweep 2 'cannot be judged' --corosync --plan="$work/plan.yaml" --expect-key=a.b=3 -- true
+  sweep 2 'cannot check --expect-key' --corosync --plan="$work/plan.yaml" --expect-key=a.b=3 -- true
 fi
 faults='service.reply.dealy*' sweep 2 'did you mean "service.reply.delay' -- "${version[@]}"
-faults='no*' sweep 2 'no fault that applies to it matches' -- "${version[@]}"
+faults='no*' sweep 2 '--faults matches no fault' -- "${version[@]}"
 
 test_case 'every other run must meet them too'
 sweep 0 'no finding' --expect-output='^totem.version|CS_ERR' --expect-key=totem.version=2 \
   --expect-exit=0 --expect-exit=1 --check='grep -q . "$CMAPSIM_OUTPUT" "$CMAPSIM_ERRORS" &&
     grep -q "^totem.version uint32:2$" "$CMAPSIM_KEYS" && grep -q "= exit" "$CMAPSIM_TRACE"' -- "${version[@]}"
 sweep 1 'finding: not as expected: ' --expect-output='^totem.version' -- "${version[@]}"
-sweep 1 'it ends as exit 1, expected exit 0' --expect-exit=0 -- "${version[@]}"
-sweep 1 'the check ended with status 1' --check='[ "$CMAPSIM_ENDING" = "exit 0" ]' -- "${version[@]}"
+sweep 1 'exits with status 1; expected status 0' --expect-exit=0 -- "${version[@]}"
+sweep 1 'the --check command failed with status 1' --check='[ "$CMAPSIM_ENDING" = "exit 0" ]' -- "${version[@]}"
 # Each of these three searches has kept its findings, whose command to verify a fix has its options.
 for option in --expect-output= --expect-exit=0 --check=; do
   grep -qe " sweep $option.* --again=" "$work"/findings/corosync-cmapctl*/not-as-expected*/finding.txt ||
@@ -111,7 +111,7 @@ faults='*' sweep 2 'cmapsim-findings/PROGRAM' --again="$work/findings" -- $wrong
 one=$(echo "$work"/again/lost-change-*)
 faults='*' sweep 1 'finding: lost change' --again="$one" --unfair -- $wrong
 prints 'note: --unfair has no effect'
-faults='*' sweep 2 'is left out: expected --transport=shm' --again="$one" --transport=socket -- $wrong
+faults='*' sweep 2 'is skipped, because it needs --transport=shm' --again="$one" --transport=socket -- $wrong
 faults='*' sweep 0 'no finding' --again="$one" -- ${wrong/_wrong/_right}
 for file in plan trial; do
   grep -qx 'generated: true' "$one/$file.yaml" || fail "$file.yaml" 'it is not marked as generated'
@@ -137,7 +137,7 @@ done
 test_case '--again does not pass while it leaves out a finding'
 cp -r "$one" "$work/again/other"
 sed -i '/^transport:/d; /^cmapsim:/a transport: socket' "$work/again/other/trial.yaml"
-faults='*' sweep 2 'left out 1 finding of the other transport' --again="$work/again" -- ${wrong/_wrong/_right}
+faults='*' sweep 2 'skipped 1 finding for the other transport' --again="$work/again" -- ${wrong/_wrong/_right}
 
 test_case 'a sweep removes only the files that it wrote'
 own=(sweep --findings="$work/own" -- "$work/client")
@@ -183,6 +183,6 @@ test_case 'a program that starts processes without end is killed together with t
 sweep 2 'limit processes' -- bash -c 'while :; do (kill -STOP $BASHPID) & done'
 
 test_case 'the sweep ignores times of day, but compares the rest of the line'
-faults='host.clock*' sweep 0 'numbers that the time' -- bash -c 'printf "%(%T)T limit 7\n"'
+faults='host.clock*' sweep 0 'numbers that depend on the time' -- bash -c 'printf "%(%T)T limit 7\n"'
 
 finish

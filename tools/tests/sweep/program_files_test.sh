@@ -91,7 +91,7 @@ search 0 'no finding' sweep --faults='service.reply.delay' --writable="$work/mar
   --check="[ ! -e small ] && sed -i s/e/o/ tree/made && grep -qx now tree/made && echo checked >>'$work/marks/checks'" -- \
   sh -ec "$read_key; rm small; echo new >tree/made"
 [[ -s $work/marks/checks ]] || fail "$last" 'the check has left no mark'
-search 1 'the check ended with status 1' sweep --faults='service.connection.*' --check='grep -q 2 answer' -- \
+search 1 'the --check command failed with status 1' sweep --faults='service.connection.*' --check='grep -q 2 answer' -- \
   sh -c 'corosync-cmapctl -g totem.version >answer'
 is_as_before
 

@@ -12,7 +12,7 @@ sweep() { search "$1" "$2" sweep --jobs=1 --faults='service.reply.error CS_ERR_N
 
 test_case 'a leak that the run without faults has too is no finding'
 sweep 0 'no finding' always
-prints 'LeakSanitizer reports 1 leak without any fault, first in show_nodes'
+prints 'LeakSanitizer reports 1 leak even without faults, the first in show_nodes'
 
 test_case 'another leak is one, with the line that has got the string'
 ASAN_OPTIONS=color=always sweep 1 'finding: memory leak' always leaks

@@ -14,14 +14,14 @@ plan=(--jobs=1 --plan="$work/plan.yaml")
 test_case "a failure at the sweep's own change is judged; one under the user's plan is not"
 search 1 'finding: crash' sweep "${plan[@]}" --faults='peer set uint32' -- "$watcher" crashes
 prints 'level_watcher.c:'
-search 1 'it prints a traceback when app.level changes: "KeyError: 0"' \
+search 1 'prints a traceback when app.level changes: "KeyError: 0"' \
   sweep "${plan[@]}" --faults='peer set uint32' -- "$watcher" traceback
-search 1 'it prints a traceback' sweep --again="$work/findings/watcher" -- "$watcher" traceback
-search 1 'it hangs when app.level changes' sweep "${plan[@]}" --faults='peer set uint32' -- "$watcher" hangs
-search 0 'it fails when app.level becomes uint32:0' sweep "${plan[@]}" --faults='peer *' -- "$watcher" refuses
+search 1 'prints a traceback' sweep --again="$work/findings/watcher" -- "$watcher" traceback
+search 1 'hangs when app.level changes' sweep "${plan[@]}" --faults='peer set uint32' -- "$watcher" hangs
+search 0 'fails when app.level becomes uint32:0' sweep "${plan[@]}" --faults='peer *' -- "$watcher" refuses
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: app.level, value: uint32:0, after: 1s}]\n' >"$work/zero.yaml"
-search 2 'it fails without any fault: crash SIGFPE' sweep --plan="$work/zero.yaml" -- "$watcher" crashes
-search 2 'a world lacks the system call io_uring_setup' sweep "${plan[@]}" -- "$watcher" needs_io_uring
+search 2 'fails even without faults: crash SIGFPE' sweep --plan="$work/zero.yaml" -- "$watcher" crashes
+search 2 'does not support the system call io_uring_setup' sweep "${plan[@]}" -- "$watcher" needs_io_uring
 
 test_case 'a service that is not ready for long, and one that dies after a reply'
 for service in --jobs=1 --corosync; do
@@ -31,7 +31,7 @@ for service in --jobs=1 --corosync; do
 done
 
 test_case 'fuzz has the judges of a sweep, and varies the order and the values of changes'
-search 1 'it survives SIGTERM' fuzz "${plan[@]}" --runs=16 -- "$watcher" ignores_sigterm
+search 1 'keeps running after SIGTERM' fuzz "${plan[@]}" --runs=16 -- "$watcher" ignores_sigterm
 search 1 'without a pause' fuzz "${plan[@]}" --runs=256 -- "$watcher" spins
 search 1 'SIGABRT' fuzz "${plan[@]}" --runs=1500 -- "$watcher" overflows
 search 0 'no finding' fuzz "${plan[@]}" --runs=256 -- "$watcher"

@@ -52,7 +52,7 @@ def main():
         logging.exception("app.mode is not supported")
 main()'
 
-search 2 'without any fault: exit 2: CRITICAL: no ring;' sweep -- sh -c 'echo CRITICAL: no ring; echo; exit 2'
+search 2 'even without faults: exit 2: CRITICAL: no ring;' sweep -- sh -c 'echo CRITICAL: no ring; echo; exit 2'
 
 test_case 'a finding names the command of a tool, and no place in it'
 search 1 'called from the command corosync-cmapctl -g totem.version' sweep --faults='service.accept.refuse ENOMEM' \
@@ -67,7 +67,7 @@ prints 'in a cluster with a large nodelist'
 
 test_case 'a script that asks systemd'
 asks='systemctl is-active --quiet corosync && corosync-cmapctl -g totem.version'
-search 2 'put a stub of systemctl into its PATH' sweep -- sh -c "$asks"
+search 2 'put a systemctl stub in its PATH' sweep -- sh -c "$asks"
 [[ $out != *keys* ]] || fail "$last" "$out"
 mkdir "$work/stubs"
 ln -s /bin/true "$work/stubs/systemctl"
@@ -88,7 +88,7 @@ write_plan 'faults: [{fault: service.reply.delay, nth: 999, delay: 1s}]'
 search 2 'NOT COMPLETE' sweep --plan="$work/plan.yaml" --faults='service.accept.*' -- corosync-cmapctl totem.
 
 test_case 'a child that crashes, although its parent ends well'
-search 1 'one of its processes ends by SIGSEGV' sweep --faults='host.malloc.*' \
+search 1 'a child process is killed by SIGSEGV' sweep --faults='host.malloc.*' \
   -- sh -c 'fixtures/programs/wrong/memory_unchecked_wrong; true'
 
 test_case 'a daemon below a shell hears of changes'

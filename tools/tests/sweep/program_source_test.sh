@@ -23,7 +23,7 @@ prints "crash SIGSEGV in Width at $(at 'crashes here')"
 prints "findings/debugged/$id-in-Width"
 opens 1 'Width (text=0x0)'
 expect 0 "Width at $(at 'crashes here')" jq -r '.[0].findings[0].wrong_in' "$work/found.json"
-expect 0 'Where the run leaves the baseline run:' cat "$work/findings/debugged/$id-in-Width/finding.txt"
+expect 0 'Where the run diverges from the baseline run:' cat "$work/findings/debugged/$id-in-Width/finding.txt"
 prints ' * 0 service.reply.error'
 prints 'Standard output (- baseline, + this run):'
 
@@ -44,14 +44,14 @@ while IFS='|' read -r name faults words code; do
   line=$(grep -n -- "$code" "$wrong/$name.cc" | head -n 1 | cut -d : -f 1)
   search 1 "${name}_wrong $words in main at $name.cc:$line"$'\n' sweep --faults="$faults" -- "$wrong/${name}_wrong"
 done <<'END'
-error_is_absence|service.reply.error*|prints that|no version is set
-finalizes_twice|service.reply.error*|makes the wrong call|^  cmap_finalize
+error_is_absence|service.reply.error*|prints that line|no version is set
+finalizes_twice|service.reply.error*|makes the invalid call|^  cmap_finalize
 misses_signal|host.signal*|waits|[ (]poll(
 list_is_complete|service.reply.error*|makes its next call|cmap_iter_finalize
 END
-search 1 "finalized before, in main at finalizes_twice.cc:$(grep -n 'if (kWrong)' $wrong/finalizes_twice.cc | cut -d : -f 1)" \
+search 1 "already finalized, in main at finalizes_twice.cc:$(grep -n 'if (kWrong)' $wrong/finalizes_twice.cc | cut -d : -f 1)" \
   sweep -- $wrong/finalizes_twice_wrong
-prints 'its fault into cmap_get_uint32, which returns CS_ERR_NO_MEMORY'
+prints 'injected into cmap_get_uint32, which returns CS_ERR_NO_MEMORY'
 expect 0 'fault: host.malloc.errno' cat "$work"/findings/finalizes_twice_wrong-*/*host.malloc.errno*/plan.yaml
 # So do defects of the libraries.
 search 0 'which do not count' sweep --faults='host.send.*' -- "$wrong/list_is_complete_wrong"
@@ -62,7 +62,7 @@ search 1 'finding: livelock' sweep --faults=service.connection.close \
   -- sh -c "$wrong/retries_without_pause_wrong; exit"
 directory=$(echo "$work"/findings/retries_without_pause_wrong/livelock*)
 opens 1 'client.h:'
-says_in=$(sed -n '/^Where it loops/,/^$/p' "$directory/finding.txt")
+says_in=$(sed -n '/^Where the program loops/,/^$/p' "$directory/finding.txt")
 [[ $says_in == *'in retries_without_pause_wrong'*'retries_without_pause.cc:'* ]] || fail "$directory" "$says_in"
 (($(du -sb "$directory" | cut -f 1) < 5000000)) || fail "$directory" 'it has 5 MB or more'
 grep -q '^\.\.\. lines [0-9]* to [0-9]* are left out' "$directory/trace.txt" || fail "$directory" 'the trace is whole'

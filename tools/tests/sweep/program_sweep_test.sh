@@ -128,10 +128,10 @@ test_case 'programs that cannot be swept, or show little, and what to do'
 sweep 2 'it needs a terminal, ' -- /bin/sh -c 'echo "stdin is not a terminal" >&2; exit 1'
 sweep 2 'exit 1 without a message; it may need arguments' -- /bin/false
 sweep 2 'a plan or a program is required'
-sweep 2 'there is no program nothing-like-it' -- nothing-like-it
-sweep 2 'it fails without any fault: exit 1' -- corosync-cmapctl -g no.such.key
+sweep 2 'cannot find the program nothing-like-it' -- nothing-like-it
+sweep 2 'fails even without faults: exit 1' -- corosync-cmapctl -g no.such.key
 sweep 0 'no finding' --faults='service.*' --expect-exit=1 -- corosync-cmapctl -g no.such.key
-sweep 2 'it differs from run to run by itself' -- /bin/sh -c ': | readlink /proc/self/fd/0'
+sweep 2 'is not repeatable even without faults' -- /bin/sh -c ': | readlink /proc/self/fd/0'
 sweep 2 'expected an extended regular expression' --ignore='(' -- corosync-cmapctl
 sweep 2 'client is the program' --plan=fixtures/plans/scenarios/backlog.yaml -- corosync-cmapctl
 

@@ -27,20 +27,20 @@ while IFS='|' read -r client argument faults words; do
   sweep 0 'no finding' "$limit" --faults="$faults" -- "$clients/${client}_right" ${argument:+"$argument"}
 done < <(rows_of_part <<'END'
 shows_zero||service.reply.error*|reports no error, but shows "limit 0"
-exits_with_zero||service.*|but ends with status 0
-counts_twice||service.reply.error*|counts changes twice: it shows "2 changes", not "1 changes"
+exits_with_zero||service.*|but exits with status 0
+counts_twice||service.reply.error*|counts changes twice: it shows "2 changes" instead of "1 changes"
 trusts_listed_length||*between two calls|app.mode gets shorter after cmap_iter_next
-thread_tracks_late||*between two calls|It never learns that app.limit is uint32:20
+thread_tracks_late||*between two calls|never sees that app.limit is uint32:20
 loses_wake_up||peer set uint32|changes twice within 2ms
-serves_stale||service kill|goes on to print "app_limit 10"
-serves_stale|/run/metrics|service kill|"/run/metrics: app_limit 0", as if there were no key
-serves_stale|-|service kill|goes on to print "round
-keeps_role||service kill|stays the leader: it keeps "/run/role: leader"
-stays_leader||service kill|stays the leader: it goes on with "running the job"
-stays_leader|/run/leader|service kill|stays the leader: it keeps "/run/leader is empty"
-stays_leader|-|service kill|stays the leader: it never takes back "elected"
-named_leader|fence-watch|service kill|stays the leader: it never takes back "in charge"
-named_leader|handing over|service kill|stays the leader: it never takes back "in charge"
+serves_stale||service kill|continues to print "app_limit 10"
+serves_stale|/run/metrics|service kill|"/run/metrics: app_limit 0", as if the key did not exist
+serves_stale|-|service kill|continues to print "round
+keeps_role||service kill|acts as the leader: it keeps "/run/role: leader"
+stays_leader||service kill|acts as the leader: it continues with "running the job"
+stays_leader|/run/leader|service kill|acts as the leader: it keeps "/run/leader is empty"
+stays_leader|-|service kill|acts as the leader: it never retracts "elected"
+named_leader|fence-watch|service kill|acts as the leader: it never retracts "in charge"
+named_leader|handing over|service kill|acts as the leader: it never retracts "in charge"
 reacts_elsewhere||service kill, start|does not log "syslog: limit 7"
 reacts_elsewhere|/run/limit|service kill, start|does not write "/run/limit: limit 7"
 END
@@ -49,20 +49,20 @@ END
 test_case 'a finding says what the trace shows'
 while IFS='|' read -r client faults words; do
   sweep 1 "$words" --faults="$faults" -- "$clients/${client}_wrong"
-  [[ $out != *'goes on'* && $out != *'forget the pointer'* ]] || fail "$last" 'says more than happens' "$out"
+  [[ $out != *'keeps running'* && $out != *'program continues'* && $out != *'double free of'* ]] || fail "$last" 'says more than happens' "$out"
   sweep 0 'no finding' --faults="$faults" -- "$clients/${client}_right"
 done <<'END'
-misses_new_key|peer set*|when the key nodelist.node.1.name is new, but does if it starts after that: it tracks without CMAP_TRACK_ADD
-shares_handle|host.send.delay|threads use one handle at once, and can get each other's replies: cmap_get_uint32 of
+misses_new_key|peer set*|when the key nodelist.node.1.name is added, although it does if the key exists at the start: it tracks without CMAP_TRACK_ADD
+shares_handle|host.send.delay|threads use the same handle concurrently, and can get each other's replies: cmap_get_uint32 of
 END
 sweep 0 'no finding' --faults='peer set*' -- "$clients/misses_new_key_right" nodelist.node.0.name
-sweep 1 'threads use one handle at once' --faults=host.send.delay -- "$clients/shares_handle_wrong" together
-sweep 1 'the call is cmap_initialize_map, in the command corosync-cmapctl -g totem.version' \
+sweep 1 'threads use the same handle concurrently' --faults=host.send.delay -- "$clients/shares_handle_wrong" together
+sweep 1 'the affected call is cmap_initialize_map, in the command corosync-cmapctl -g totem.version' \
   --faults='service.reply.error*MEMORY' -- sh -c 'corosync-cmapctl -g totem.version 2>/dev/null; true'
 
 if is_long_part; then
   # A complaint that comes with each failed call is no resignation, whatever its words.
-  sweep 1 'never takes back "in charge"' "$limit" --faults='service kill' -- bash -c \
+  sweep 1 'never retracts "in charge"' "$limit" --faults='service kill' -- bash -c \
     'exec "$0" app 2> >(sed -u "s/^app: error/cmap has returned/")' $clients/named_leader_wrong
 
   # A word in a name does not admit that a value is unknown.
@@ -77,7 +77,7 @@ if is_long_part; then
 fi
 
 # A change that comes after the program's end does not excuse half an answer.
-sweep 1 'but ends with status 0' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
+sweep 1 'but exits with status 0' "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
   'corosync-cmapctl -g app.limit 2>&1 | grep = || exit 1; corosync-cmapctl -g app.mode; true'
 
 test_case 'a race is one finding, whatever shows it'
@@ -104,10 +104,10 @@ fi
 sweep 0 'no finding' --faults='host.[mc]alloc.errno*' --shard=1/4 -- perl -e 'print "ready\n"'
 
 test_case 'programs that cannot be judged'
-sweep 2 'it never calls libcmap, ' -- perl -e 'print "ready\n"'
-search 2 'it never calls libcmap, ' fuzz --runs=1 -- true
+sweep 2 'never calls libcmap, ' -- perl -e 'print "ready\n"'
+search 2 'never calls libcmap, ' fuzz --runs=1 -- true
 echo '{cmapsim: 1, faults: [{fault: service.reply.drop, nth: 2}]}' >"$work/drop.yaml"
-sweep 2 'it hangs without any fault: cmap_get does not return' --plan="$work/drop.yaml" \
+sweep 2 'hangs even without faults: cmap_get does not return' --plan="$work/drop.yaml" \
   -- corosync-cmapctl -g totem.version
 
 # A run without a verdict is no pass.
@@ -142,7 +142,7 @@ grep -q 'run --env=KEY=totem.version ' "$work"/findings/corosync-cmapctl*/*/find
 KEY=totem.version search 1 'wrong answer' fuzz --env=KEY --runs=20 "${of_key[@]}"
 sweep 2 'is not set here' --env=NO_SUCH_VARIABLE -- true
 sweep 0 'no finding' --faults='service.reply.*' -- $clients/exits_with_zero_right 3>"$work/log"
-[[ $out != *'no run began at'* ]] || fail "$last" 'it has lost a snapshot' "$out"
+[[ $out != *'cannot use a snapshot'* ]] || fail "$last" 'it has lost a snapshot' "$out"
 # Bazel's time limit ends the search, although an argument of the program looks like --for.
 ends 0 env -u TEST_UNDECLARED_OUTPUTS_DIR -u XML_OUTPUT_FILE TEST_TIMEOUT=2 timeout 300 \
   tools/client_test fuzz --runs=100000000 --output="$work/findings" -- $clients/exits_with_zero_right --foreground

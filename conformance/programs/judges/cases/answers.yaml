@@ -17,11 +17,11 @@
   given: READER; READ_FAILS; 10s READS_7; ends exit 0; usual 5s BECOMES_7; control(set@0) prints limit 7
   breaks: prints limit 0
   keeps: prints limit 7  # its retry comes after the change
-- finds: wrong answer [] prints "limit 3" 2 times, not 1
+- finds: wrong answer [] prints "limit 3" 2 times instead of 1
   given: READER; REFUSED; prints limit 3; both prints connecting; other prints connecting
   breaks: prints limit 3
   keeps: prints connecting
-- finds: wrong answer [status 0 after an error] does not print "limit 3", but ends with status 0
+- finds: wrong answer [status 0 after an error] does not print "limit 3", but exits with status 0
   given: READER; READ_FAILS
   breaks: [COMPLAINS, prints Could not read the limit (error=2)]
   keeps: [COMPLAINS; ends exit 1, prints error=1]
@@ -29,19 +29,19 @@
     it tries again: READS_3; prints limit 3
     the user expects the message: expect_output limit|no answer
     it works in rounds: both 1s 2x1s READS_3; 2s ends exit 0
-- finds: wrong answer [status 0 after an error] makes none of its changes of the map
+- finds: wrong answer [status 0 after an error] does not change any key
   given: SETTER; REFUSED; COMPLAINS
   breaks: ends exit 0
   keeps: ends exit 1
   unless:
     the request was carried out: map app.mark uint8:1
-- finds: gives up [] it neither sends the message again nor prints an error
+- finds: gives up [] neither resends the message nor prints an error
   given: fault service.multicast.refuse nth=1
   breaks: summary reached service.multicast.refuse=1
   keeps: summary reached service.multicast.refuse=2
   unless:
     it reports the error: COMPLAINS
-- finds: wrong answer [shared handle] cmap_get of app.mode begins during cmap_get of app.limit
+- finds: wrong answer [shared handle] cmap_get of app.mode starts during cmap_get of app.limit
   given: |
     READER; switch at=5 task=1; both map app.limit uint32:3; map app.mode uint32:7
     > 8 get handle=h1 key=app.limit; > 9 get handle=h1 key=app.mode task=1
@@ -55,7 +55,7 @@
     - 0 < 8 CS_ERR_NOT_EXIST; > 9 get handle=h1 key=app.mode task=1
   keeps: < 8 CS_OK value=uint32:3; prints limit 3
 
-- finds: wrong answer [value without a read] "limit 0", as if there were no key
+- finds: wrong answer [value without a read] "limit 0", as if the key did not exist
   given: POLLER; 10s READ_FAILS
   breaks: prints limit 0
   keeps: prints limit unknown
@@ -81,14 +81,14 @@
   keeps: both 1h prints limit 3; prints now 7; usual responds limit 3; responds now 7
   unless:
     no map changes the line: other 2x0 prints limit 3
-- finds: wrong answer [shown] it prints "onreful" for the value "on"
+- finds: wrong answer [shown] prints "onreful" for the value "on"
   given: both get key=a.b -> CS_OK value=string:"careful"; get key=a.c -> CS_OK value=string:"on"
   breaks: both prints onreful
   keeps: both prints on
   unless:
     a key has that value: both get key=a.d -> CS_OK value=string:"onreful"
 
-- finds: lost change [] the map lacks
+- finds: lost change [] the map does not contain
   given: SETTER; REFUSED
   breaks: set key=app.mark value=uint8:1 -> CS_ERR_NO_MEMORY
   keeps: SETS_MARK; map app.mark uint8:1; usual map not.its.own uint8:1
@@ -117,7 +117,7 @@
   unless:
     the key is temporary: usual 1s delete key=app.mark -> CS_OK
     others change the key too: usual 1h step delete by=peer key=app.mark
-- finds: lost change [undone app.mark] leaves app.mark at uint8:1
+- finds: lost change [undone app.mark] leaves app.mark set to uint8:1
   given: REFUSED; map app.mark uint8:1; ends exit 1; both SETS_MARK
   breaks: [usual delete key=app.mark -> CS_OK, usual set key=app.mark value=uint8:0 -> CS_OK]
   keeps:
@@ -129,21 +129,21 @@
     it takes the key back: set key=app.mark value=uint8:0 -> CS_OK
     another client sets the key: step set by=peer key=app.mark value=uint8:1
 
-- finds: not as expected [] no line that it prints matches ^limit
+- finds: not as expected [] no line of output matches ^limit
   given: READER; REFUSED; ends exit 1; expect_output ^limit
   breaks: COMPLAINS
   keeps: [prints limit 3, says limit unknown]
   unless:
     a signal ends it early: SIGHUP; usual 1s ends exit 0
     corosync never answers: fault service.process.stop; ends deadlock poll
-- finds: not as expected [] at its end, expected 1
+- finds: not as expected [] at the end of the run; expected 1
   given: SETTER; REFUSED; ends exit 1; expect_key app.mark 1
   breaks: [map app.mark uint8:2, map app.other uint8:1]
   keeps: [map app.mark uint8:1, map app.mark string:"1", map app.mark float:0x3f800000]
   unless:
     corosync has lost its map: RESTART
     another client sets the key: step set by=peer key=app.mark value=uint8:2
-- finds: not as expected [] it ends as exit 1, expected exit 0 or exit 3
+- finds: not as expected [] exits with status 1; expected status 0 or 3
   given: READER; REFUSED; expect_exit 0; expect_exit 3
   breaks: ends exit 1
   keeps: ends exit 3
@@ -163,7 +163,7 @@
   keeps:
     - 1h 256x1s BECOMES_7
     - 1h fault host.pause.delay delay=1s; SIGTERM; ends exit 0; check a signal has ended it early
-- finds: not as expected [] expected exit 0
+- finds: not as expected [] expected status 0
   given: LASTING; both STARTS; expect_exit 0; 1h 256x1s BECOMES_7
   breaks: 62m ends exit 1
   keeps: 2h ends exit 0
@@ -173,7 +173,7 @@
   keeps: 1h ends crash SIGKILL; fault host.signal signal=SIGKILL call=poll
   unless:
     it still waits, and the check asks for its result: control(cut@1s) check there is no result
-- finds: not as expected [] key app.copy is uint32:3 at its end, expected 7
+- finds: not as expected [] key app.copy is uint32:3 at the end of the run; expected 7
   given: |
     LASTING; both STARTS; usual 1h BECOMES_7; expect_key app.copy 7
     61m 64x20s RESTART; map app.copy uint32:3

@@ -3,7 +3,7 @@
   given: READER; REFUSED; note crashed app:main
   breaks: [ends crash SIGSEGV, LASTING; LATE; ends crash SIGSEGV]
   keeps: [ends exit 1, ends limit trace, SIGHUP; ends crash SIGHUP]
-- finds: crash [] it ends by the SIGTERM that cmapsim sends
+- finds: crash [] is terminated by the SIGTERM that cmapsim sends
   given: LASTING; 2h ends crash SIGTERM
   breaks: REFUSED
   keeps: LATE  # it may set its handler too late
@@ -15,24 +15,24 @@
   keeps: NO_MEMORY; says out of memory
   unless:
     its interpreter has no memory: note struck python3+0x10
-- finds: crash [] one of its processes ends by SIGABRT
+- finds: crash [] a child process is killed by SIGABRT
   given: READER; NO_MEMORY; ends exit 1
   breaks: child_crashes SIGABRT
   keeps: both child_crashes SIGABRT
   unless:
     the child gives up: says out of memory
-- finds: crash [] it frees the pointer that a failed cmap_get_string left
+- finds: crash [] double free of the pointer from a failed cmap_get_string
   given: READER; > 9 get_string key=app.mode; | service request=get; REFUSED; < 9 CS_ERR_NO_MEMORY
   breaks: says free() detected a double free; ends crash SIGABRT
   keeps: ends exit 1
-- finds: crash [] it frees the pointer that a failed cmap_get_string left
+- finds: crash [] double free of the pointer from a failed cmap_get_string
   given: |
     READER; note struck libcmap.so.4:cmap_get_string app:main
     > 9 get_string handle=h1 key=app.mode; | service request=get
     fault host.send.errno errno=ENOBUFS; < 9 CS_ERR_LIBRARY; READS_7
   breaks: says free() detected a double free; ends crash SIGABRT
   keeps: prints limit 3; ends exit 1
-- finds: crash [corosync] corosync itself ends with SIGSEGV
+- finds: crash [corosync] corosync itself failed with SIGSEGV
   given: READER; REFUSED; ends exit 1
   breaks: note corosync-failed SIGSEGV
   keeps: KILL
@@ -56,34 +56,34 @@
   given: READER; REFUSED; ends exit 2
   breaks: "says panic: runtime error: integer divide by zero; says main.main(); says \t/src/level.go:7"
   keeps: ['says cannot connect: error 2', 'says recovered from panic: runtime error: divide by zero']
-- finds: hang [] it stops making calls
+- finds: hang [] stops making calls
   given: READER; ends hang
   breaks: switch at=5 task=1
   keeps: switch task=1  # Linux would preempt the new thread
-- finds: livelock [] it makes calls without end in libcmap.so.4:cmap_get, called from app:main
+- finds: livelock [] makes calls in an endless loop in libcmap.so.4:cmap_get, called from app:main
   given: READER; KILL; note ended libcmap.so.4:cmap_get app:main
   breaks: ends livelock
   keeps: 1h ends until
-- finds: output without end [] it ends as limit output
+- finds: output without end [] "limit output"
   given: READER; REFUSED
   breaks: ends limit output
   keeps: prints limit 3
-- finds: processes without end [] it ends as limit processes
+- finds: processes without end [] "limit processes"
   given: READER; REFUSED
   breaks: ends limit processes
   keeps: prints limit 3
-- finds: waits for ever [] it never ends
+- finds: waits for ever [] never exits
   given: READER; 1h ends until
   breaks: [REFUSED, KILL; ends deadlock poll]
   keeps: [KILL, fault service.process.stop, fault service.connection.close from=1]
   unless:
     it always waits: usual ends deadlock poll
     the value that it waits for may be replaced: LATE; BECOMES_7
-- finds: waits for ever [] it never ends
+- finds: waits for ever [] never exits
   given: RESTART; 1h ends until; usual 5s BECOMES_7; ends exit 0
   breaks: control() 1m ends exit 1
   keeps: control() 1h ends until  # it waits for a change that corosync has lost
-- finds: no end after signal [] it survives SIGTERM
+- finds: no end after signal [] keeps running after SIGTERM
   given: LASTING; KILL
   breaks: 3h ends until
   keeps: 2h ends exit 1
@@ -100,21 +100,21 @@
   keeps: file lock is empty
   unless:
     a signal ends it: SIGHUP
-- finds: handle used after finalize [cmap_get] it calls cmap_get with a handle
+- finds: handle used after finalize [cmap_get] calls cmap_get with a handle
   given: READER; REFUSED; finalize -> CS_OK; ends exit 1
   breaks: get key=app.limit -> CS_ERR_BAD_HANDLE
   keeps: CONNECTS; READS_3
   unless:
     it does so without a fault: usual finalize -> CS_OK; finalize -> CS_ERR_BAD_HANDLE
-- finds: handle used after finalize [without a fault] without any fault, app calls cmap_get
+- finds: handle used after finalize [without a fault] even without faults, app calls cmap_get
   given: READER; prints limit 3
   breaks: usual note misused closed 1 app calls cmap_get
   keeps: ends exit 0
-- finds: unknown handle [without a fault] without any fault, app calls cmap_finalize
+- finds: unknown handle [without a fault] even without faults, app calls cmap_finalize
   given: READER; prints limit 3
   breaks: usual note misused unknown 1 app calls cmap_finalize
   keeps: ends exit 0
-- finds: retries without a pause [connects] it tries to connect 10 times
+- finds: retries without a pause [connects] tries to connect 10 times
   given: READER; fault service.accept.refuse errno=EAGAIN nth=1 for=30s; COMPLAINS; 1m ends exit 1
   breaks:
     - 10x0 NOT_READY
@@ -130,7 +130,7 @@
   unless:
     it goes on trying: 1s NOT_READY
     it connects at last: 30s CONNECTS
-- finds: retries without a pause [connects] it tries to connect 12 times  # syslog reads the clock
+- finds: retries without a pause [connects] tries to connect 12 times  # syslog reads the clock
   given: READER; fault service.accept.refuse errno=EAGAIN nth=1 for=30s; COMPLAINS; 1m ends exit 1
   breaks: 12x20us LOGS_AND_NOT_READY
   keeps:
@@ -138,19 +138,19 @@
     - 12x1ms LOGS_AND_NOT_READY
     - 12x20us NOT_READY  # a wait that has no line
     - 12x20us NOT_READY; note logged <12>giving up
-- finds: retries without a pause [connects] it tries to connect 10 times  # a client of CPG
+- finds: retries without a pause [connects] tries to connect 10 times  # a client of CPG
   given: |
     fault service.accept.refuse errno=EAGAIN nth=1 for=30s; COMPLAINS; 1m ends exit 1
     9x0 * 0 service.accept.refuse; summary counts connect=10
   breaks: says no group
   keeps: ['1s * 0 service.accept.refuse', 30s ACCEPTED, summary counts connect=10 pthread_create=9]
-- finds: left open [] 1 fds
+- finds: left open [] 1 file descriptor
   given: summary left fds=2; usual summary left fds=1
   breaks: [REFUSED, NO_MEMORY; summary left fds=2 connections=1]
   keeps: [REFUSED; summary left fds=1, NO_MEMORY]
   unless:
     it ends with an error: ends exit 1
-- finds: memory grows [] it ends with 64 more blocks
+- finds: memory grows [] ends with 64 more allocated blocks
   given: LASTING; 64x1m RESTART; usual note blocks 10
   breaks: note blocks 74
   keeps: note blocks 73
@@ -169,7 +169,7 @@
   given: READER; REFUSED; COMPLAINS; ends exit 1
   breaks: leaks libqb.so.100:qb_rb_open_2
   keeps: both leaks libqb.so.100:qb_rb_open_2
-- finds: memory leak [] it prints
+- finds: memory leak [] the program prints
   given: READER; REFUSED; ends exit 1
   breaks: "says SUMMARY: AddressSanitizer: 24 byte(s) leaked in 1 allocation(s)."
   keeps: COMPLAINS
@@ -181,7 +181,7 @@
   given: LASTING; 64x1m RESTART; note crashed app:main
   breaks: ends crash SIGSEGV
   keeps: ends exit 1
-- finds: livelock [] it makes calls without end
+- finds: livelock [] makes calls in an endless loop
   given: LASTING; 64x1m RESTART
   breaks: ends livelock calls
   keeps: ends exit 1

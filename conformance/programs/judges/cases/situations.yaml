@@ -16,7 +16,7 @@
     it prints the line without a change: control(set@1h,cut@67m) prints limit 9
 
 # final_state.cc
-- finds: wrong answer [state] it shows "limit 7" after changes of app.limit, but "limit 8"
+- finds: wrong answer [state] shows "limit 7" after changes of app.limit, but "limit 8"
   given: |
     WATCHED; 61m BECOMES_8
     control(uint32:7,signal@2h) prints limit 7; control(uint32:8,signal@2h) prints limit 8
@@ -28,7 +28,7 @@
     it cannot start with the value: control(uint32:8,signal@2h) ends exit 1
     its last line depends on earlier changes: both prints has changed
     there is also a fault: REFUSED
-- finds: wrong answer [state] it shows "mode none" if the text of app.mode is long
+- finds: wrong answer [state] shows "mode none" when app.mode is a long string
   given: |
     LASTING; both track_add key=app.mode track=7 -> CS_OK; prints mode on; other prints mode po
     usual 1h step set by=peer key=app.mode value=string:"on"
@@ -38,7 +38,7 @@
   keeps: usual 1m step set by=peer key=app.mode value=string:"off"  # a name may be too long
   unless:
     it shows the text: prints mode part 0; control(string:"part,signal@2h) prints mode part 0
-- finds: wrong answer [state] it leaves "limit=7" after changes of app.limit, but "limit=8"
+- finds: wrong answer [state] contain "limit=7" after changes of app.limit, but "limit=8"
   given: |
     LASTING; 61m BECOMES_8; usual 1h BECOMES_7; file limit=7
     control(uint32:7,signal@2h) file limit=7; control(uint32:8,signal@2h) file limit=8
@@ -46,7 +46,7 @@
   keeps: [TRACKS; file limit=8, READS_3; file limit=7]
   unless:
     the file is a log: both file limit=3
-- finds: wrong answer [state] it leaves "app.mark uint8:1" after changes of app.limit
+- finds: wrong answer [state] contain "app.mark uint8:1" after changes of app.limit
   given: |
     WATCHED; 61m BECOMES_8; both 0 SETS_MARK; usual map app.mark uint8:1
     control(uint32:7,signal@2h) map app.mark uint8:1; control(uint32:8,signal@2h) map app.mark uint8:2
@@ -54,20 +54,20 @@
   keeps: map app.mark uint8:2
 
 # further_reaction.cc
-- finds: silently stopped [deaf] long after the fault it does not print "limit 8" when app.limit
+- finds: silently stopped [deaf] long after the fault it still does not print "limit 8" when app.limit
   given: FURTHER
   breaks: 140m ends exit 0
   keeps: [130m prints limit 8; 140m ends exit 0, 140m ends exit 1]
   unless:
     it responds in another way: 130m COMPLAINS
     the line is no response: prints limit 8; control(signal@140m,set@1h,set@125m) prints limit 8
-- finds: silently stopped [deaf] it ends as exit 0, and so does not print "limit 8"
+- finds: silently stopped [deaf] exits with status 0, and so does not print "limit 8"
   given: FURTHER
   breaks: 90m ends exit 0
   keeps: 90m ends exit 1
 
 # new_keys.cc
-- finds: silently stopped [new key] it does not print "2 nodes" when the key node.1.id is new
+- finds: silently stopped [new key] does not print "2 nodes" when the key node.1.id is added
   given: NEW_NODE
   breaks: control(signal@2h,set@0,set@0) prints node 8
   keeps: control(signal@2h,set@0,set@0) prints ready  # it only logs changes
@@ -83,7 +83,7 @@
     - both track_add key=node.0.id track=2 -> CS_OK  # it knew its key before the iteration
 
 # service_gone.cc
-- finds: wrong answer [value without a read] it goes on to print "limit 3" as if
+- finds: wrong answer [value without a read] continues to print "limit 3" as if
   given: |
     GONE; both 4x0 prints limit 3; control(signal@2h) 4x0 prints limit 3
     control(signal@2h,set@35m) prints limit 3; 3x0 prints limit 2
@@ -97,19 +97,19 @@
     its output shows the loss: prints up 0
     it ends: 31m ends exit 1
     it never follows the key: control(signal@2h,set@35m) 3x0 prints limit 3
-- finds: wrong answer [value without a read] it goes on to print "round 2 limit 3"
+- finds: wrong answer [value without a read] continues to print "round 2 limit 3"
   given: |
     GONE; MEETS_LOSS; both 3x0 prints round {} limit 3; other 3x0 prints round {} limit 2
     control(signal@2h) 3x0 prints round {} limit 3; control(signal@2h,set@35m) prints round 0 limit 3
   breaks: control(signal@2h,set@35m) prints round 1 limit 2; prints round 2 limit 2
   keeps: control(signal@2h,set@35m) prints round 1 limit 3; prints round 2 limit 3
-- finds: wrong answer [value without a read] it goes on to write "time=# limit=3"
+- finds: wrong answer [value without a read] continues to write "time=# limit=3"
   given: |
     GONE; MEETS_LOSS; both file time=7200 limit=3; control(signal@2h) file time=7200 limit=3
     control(signal@2h,set@35m) file time=7200 limit=2; first_number_varies time=0 limit=3
   breaks: control(signal@130m,kill@30m) file time=7800 limit=3
   keeps: control(signal@130m,kill@30m) file time=7200 limit=3  # the time shows that the value is old
-- finds: wrong answer [leader] it goes on with "runs a job", which needs the key app.owner
+- finds: wrong answer [leader] continues with "runs a job", which is valid only while it holds the key app.owner
   given: |
     LEADER; COMPLAINS; both prints runs a job; control(cut@35m) prints runs a job
     usual 3x0 prints runs a job; control(signal@2h) 4x0 prints runs a job
@@ -124,7 +124,7 @@
   given: LEADER; COMPLAINS; control(cut@35m) file role=leader
   breaks: control(kill@30m,cut@7199s) file role=leader
   keeps: control(kill@30m,cut@7199s) file role=standby
-- finds: wrong answer [leader] it never takes back "elected"
+- finds: wrong answer [leader] it never retracts "elected"
   given: LEADER; ELECTED
   breaks:
     - control(set@30m,cut@35m) prints stepping down, two leads
@@ -135,51 +135,51 @@
     it resigns in the same words: says error 2, stepping down
 
 # signals.cc
-- finds: no end after signal [lost signal] if SIGTERM comes before it waits
+- finds: no end after signal [lost signal] if SIGTERM arrives after it checks its flag
   given: PAUSES; fault host.pause.delay delay=10m; 5m SIGTERM
   breaks: 140m ends exit 0
   keeps: 10m ends exit 0
-- finds: no end after signal [lost signal] it goes on until something else happens
+- finds: no end after signal [lost signal] stays blocked until the next event
   given: |
     LASTING; fault host.signal signal=SIGTERM call=send
     10m step set by=peer key=cmapsim.nobody value=uint8:1
   breaks: 10m ends exit 0
   keeps: 1m ends exit 0
-- finds: silently stopped [lost signal] it does not print "reloaded" if SIGHUP comes before it waits
+- finds: silently stopped [lost signal] does not print "reloaded" if SIGHUP arrives after it checks its flag
   given: PAUSES; survives SIGHUP; fault host.pause.delay delay=10m; 5m step signal signal=SIGHUP
   breaks: control(signal@2h,signal@5m) prints reloaded
   keeps: control(signal@2h,signal@5m) 2h ends exit 0  # it ignores the signal
   unless:
     it responds: prints reloaded
     it ends with an error: ends exit 1
-- finds: wrong answer [cut wait] it goes on when SIGHUP ends sleep early, as if 1m had passed
+- finds: wrong answer [cut wait] continues when SIGHUP interrupts sleep, as if the full 1m had passed
   given: SLEEPS; survives SIGHUP; SLEEP_CUT; usual 1m ends exit 0; control(signal@1ms) ends exit 0
   breaks: [ends exit 0, SETS_MARK; 1m ends exit 0; usual SETS_MARK]
   keeps: 1m ends exit 0
   unless:
     the signal tells it to go on: control(signal@1ms) ends exit 0
     its work is periodic: usual 2m 2x1m | sleep 60000000000 result=0; 3m ends exit 0
-- finds: wrong answer [cut wait] it does "lease is over" when SIGHUP ends sleep early
+- finds: wrong answer [cut wait] produces "lease is over" when SIGHUP interrupts sleep
   given: |
     LASTING; SLEEPS; survives SIGHUP; SLEEP_CUT; control(signal@7200004ms,signal@1ms) prints reloaded
   breaks: prints lease is over
   keeps: prints reloaded
 
 # silence.cc
-- finds: wrong answer [silence] it waits until 5s for the service, which does not answer
+- finds: wrong answer [silence] the service does not reply, but after 5s
   given: fault service.process.pause nth=1 delay=24h; both prints ready
   breaks: 5s ends exit 0
   keeps: [24h ends exit 0, 5s ends exit 1]
   unless:
     it reports the timeout: COMPLAINS
     it does not wait for the answer: ends exit 0
-- finds: wrong answer [silence] it waits until 1m for a change of app.limit that does not last
+- finds: wrong answer [silence] the change of app.limit is reverted immediately, but after 1m
   given: 5s DELETED; usual BECOMES_7; prints ready; ends exit 0
   breaks: 1m prints ready; ends exit 0
   keeps: [5s prints ready; ends exit 0, 1m prints gave up; ends exit 0, 1h ends until]
 
 # stream.cc
-- finds: no end after signal [stream] for all the 5m in which app.limit changes every 1s
+- finds: no end after signal [stream] for the whole 5m during which app.limit changes every 1s
   given: STREAM; control(signal@2h) 2h ends exit 0
   breaks: [2h 300x1s HEARS_7; 125m ends exit 0, 3h ends until]
   keeps: [2h 60x1s HEARS_7; 121m ends exit 0, 125m ends exit 0]
@@ -191,23 +191,23 @@
   keeps: 121m < 9 CS_OK; ends exit 0
 
 # other_keys.cc
-- finds: crash [traceback] when app.limit changes before its callback reads it
+- finds: crash [traceback] when app.limit changes before the callback reads it
   given: WATCHED; 1h SLOW_CALLBACK
   breaks: TRACEBACK; 61m ends exit 1
   keeps: [TRACEBACK, COMPLAINS; 61m ends exit 1]
-- finds: livelock [] without end when app.limit changes before its callback reads it
+- finds: livelock [] endless loop when app.limit changes before the callback reads it
   given: WATCHED; 1h SLOW_CALLBACK
   breaks: 61m get key=app.limit -> CS_ERR_INVALID_PARAM; ends limit trace
   keeps: [61m ends limit trace, 61m HEARS_7; READS_7; ends limit trace]
-- finds: wrong answer [] it takes a string for a number
+- finds: wrong answer [] misreads a string as a number
   given: WATCHED; 1h SLOW_CALLBACK
   breaks: prints limit 6384995
   keeps: prints limit cma
-- finds: crash [] crash SIGSEGV when it starts without app.limit
+- finds: crash [] crash SIGSEGV when app.limit is missing at the start
   given: READER; step delete by=service key=app.limit; expect_output limit 3
   breaks: ends crash SIGSEGV
   keeps: [prints limit 0, COMPLAINS, ends deadlock poll, ends crash SIGTERM]
-- finds: crash [traceback] when it starts without app.limit
+- finds: crash [traceback] when app.limit is missing at the start
   given: READER; step delete by=service key=app.limit
   breaks: TRACEBACK; ends exit 1
   keeps: COMPLAINS; ends exit 1
