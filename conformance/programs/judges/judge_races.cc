@@ -315,7 +315,7 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
       "the program " + HowItEnds(baseline.plan, run) + " when " + signal + " interrupts " +
           (injected.in_library ? "cmap_dispatch" : std::string(LibcCallName(fault.call))) +
           ", although it handles " + signal +
-          " and keeps running elsewhere; retry the call after EINTR",
+          " and survives it elsewhere; retry the call after EINTR",
       "interrupted"};
 }
 

@@ -275,6 +275,7 @@ MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,
       (finding->library.empty() || finding->kind == FindingKind::kCrash)) {
     BlameSharedHandle(baseline_, trial, run, *finding);
   }
+  // A leak is reported only if the run shows no other defect of the program.
   if (finding && finding->library.empty()) return finding;
   auto leak = JudgeLeaks(baseline_, run);
   return leak && (!finding || leak->library.empty()) ? leak : finding;

@@ -403,8 +403,8 @@ class BaselineMaker {
     baseline.errors = CountLines(baseline.run.errors, baseline.ignored);
     baseline.told = NotesAbout(baseline.run);
     baseline.told.push_back(
-        "the program is a daemon, so only its actions are judged, not its output; it gets SIGTERM "
-        "after " +
+        "the program is a daemon, so only its actions are judged, not its output. It is sent "
+        "SIGTERM after " +
         FormatDuration(baseline.signal_ns) + ", or later in runs with an outage");
     return baseline;
   }

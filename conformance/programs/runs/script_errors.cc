@@ -134,7 +134,8 @@ bool TryCatches(std::span<const PythonStatement> statements, const PythonError& 
 }
 
 // Tells whether a `try` around the frame's line catches the error. Only the source shows that,
-// because logging.exception prints the same as the interpreter.
+// because logging.exception prints the same as the interpreter. Code from -c or standard input has
+// no source file, so it is assumed to catch nothing at the top level.
 bool IsCaughtAt(const PythonFrame& frame, const PythonError& error) {
   const std::vector<PythonStatement> statements = StatementsOf(SourceOfScript(frame.file));
   size_t depth = SIZE_MAX;

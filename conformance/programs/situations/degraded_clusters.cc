@@ -121,7 +121,7 @@ Trial WithoutQuorum(ClusterShape shape) {
 }
 
 // A further link has loopback addresses, at which no node reaches another. A link needs two nodes,
-// so a single one gets a peer.
+// so a single one gets a peer. corosync rejects this link with udpu or `ip_version: ipv6`.
 Trial WithDeadLink(ClusterShape shape) {
   Trial trial = {{}, {ReloadWith({})}};
   if (shape.nodes == 1) {
@@ -138,7 +138,7 @@ Trial WithDeadLink(ClusterShape shape) {
 }
 
 // The device votes only once, so its timeout outlasts the run. corosync refuses a device beside the
-// deleted settings.
+// deleted settings. No corosync-qdevice runs.
 Trial WithQuorumDevice() {
   return {{},
           {ReloadWith({{kDeviceHostKey, Value::String(kOwnDeviceHost)},
@@ -149,6 +149,7 @@ Trial WithQuorumDevice() {
                       {"quorum.two_node", "quorum.expected_votes"})}};
 }
 
+// /etc/hosts still has the names. corosync rejects this state if the cluster has several links.
 Trial WithoutNodeNames(const ClusterShape& shape) {
   std::vector<std::string> names(shape.nodes);
   for (uint32_t node = 0; node < shape.nodes; ++node) names[node] = KeyOfNode(node, "name");

@@ -67,7 +67,9 @@ bool IsWaitingCall(std::string_view call) {
 // reads a clock, and by a microsecond for sched_yield, which has no line.
 //
 // syslog reads the clock and has no line either, so each message explains one short step of time.
-// `messages` counts those that have not yet explained one.
+// `messages` counts those that have not yet explained one. So in a program that logs, a wait below
+// kWithoutPause that has no line, such as a direct futex call, may be missed. With the real
+// corosync no messages are captured, so a call of syslog counts as a pause.
 bool IsPause(std::string_view call, Nanos took_ns, int64_t& messages) {
   if (took_ns == 0 || call == "clock_gettime" || call == "gettimeofday" || call == "time")
     return false;

@@ -87,7 +87,8 @@ std::string KindOfKey(std::string key) {
   return dot == key.npos ? key : key.erase(dot, key.rfind('.') - dot);
 }
 
-// Returns a step that adds a key like this one, but with the longest name.
+// Returns a step that adds a key like this one, but with the longest name. That is the limit of the
+// API, and so of cmap_iter_next; corosync 3.1.7 truncates the nodelist's names to 254 characters.
 Step WithLongestName(const Baseline& baseline, const PossibleChanges& possible, std::string key) {
   auto value = ParseValue(ValueIn(baseline.run.keys, KeyText(key)));
   // corosync stores a setting that it does not know as a string.
@@ -151,7 +152,7 @@ bool SpinsInCallback(const ProgramOutcome& run, Nanos at_ns) {
 }  // namespace
 
 void AddSlowCallbacks(const Baseline& baseline, std::vector<Trial>& trials) {
-  constexpr int kMostReads = 64;
+  constexpr int kMostReads = 64;  // later reads get no slow callback
   const PossibleChanges possible = baseline.possible_changes();
   const std::vector<Client> clients = ClientsIn(baseline.run.trace);
   int reads = 0;

@@ -55,8 +55,8 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
            " without a call; --cpu-limit=DURATION changes the limit, and 0 disables it";
   }
   return "the run took more than " + FormatDuration(bounds.real_limit_ns) +
-         " of real time, which need not be the program's fault; --real-limit=DURATION changes the "
-         "limit, 0 disables it, and --until=DURATION ends the run sooner";
+         " of real time, which does not necessarily indicate a defect; --real-limit=DURATION "
+         "changes the limit, 0 disables it, and --until=DURATION ends the run sooner";
 }
 
 std::string ExplainKindOfEnding(const RunResult& run, const RunBounds& bounds, bool has_plan) {

@@ -81,7 +81,8 @@ ErrorOr<int> RunWrapper(TestProgram wrapper, Isolation& isolation) {
   unlink(path.c_str());
   if (!status || *status != 0 || has_tested) return status;
   return Error(wrapper.arguments.front() +
-               " exited with 0 when it was restarted, but no test program has run; use --env=CMAPSIM_TESTS=1 to start it only once");
+               " exited with 0 when it was restarted, but no test program has run; use "
+               "--env=CMAPSIM_TESTS=1 to start it only once");
 }
 
 }  // namespace
