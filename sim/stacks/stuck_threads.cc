@@ -28,7 +28,7 @@ void AddWords(const StuckThread& thread, int memory, std::vector<std::string>& w
 }  // namespace
 
 std::string TitleOfRunning(std::string_view thread, bool has_turn) {
-  return std::string(thread) + (has_turn ? " runs" : " is ready to run");
+  return std::string(thread) + (has_turn ? " is running" : " is ready to run");
 }
 
 std::string TitleOfWaiting(std::string_view thread, std::string_view call) {
@@ -38,14 +38,14 @@ std::string TitleOfWaiting(std::string_view thread, std::string_view call) {
 std::string TitleOfLocking(std::string_view thread, std::string_view call,
                            std::string_view holder) {
   return TitleOfWaiting(thread, call) + " for a mutex " +
-         (holder.empty()     ? "whose owner has ended"
+         (holder.empty()     ? "whose owner has exited"
           : holder == thread ? "that it holds itself"
                              : "that " + std::string(holder) + " holds");
 }
 
 std::string TitleOfJoining(std::string_view thread, std::string_view call,
                            std::string_view joined) {
-  return TitleOfWaiting(thread, call).append(" for the end of ").append(joined);
+  return TitleOfWaiting(thread, call).append(" for ").append(joined).append(" to exit");
 }
 
 std::vector<std::string> LinesFromStackPrinter(const std::string& printer,
@@ -71,8 +71,8 @@ std::vector<std::string> LinesFromStackPrinter(const std::string& printer,
   std::vector<std::string> lines = SplitLines(output.Read());
   if (!lines.empty()) return lines;
   for (const StuckThread& thread : threads) lines.push_back(thread.title);
-  lines.push_back("the stacks are not known: " + printer + ": " +
-                  (child ? "has printed nothing" : child.error()));
+  lines.push_back("cannot get stack traces: " + printer + ": " +
+                  (child ? "no output" : child.error()));
   return lines;
 }
 

@@ -26,7 +26,7 @@ inline constexpr std::string_view kStackPrinter = "conformance/debug/stack_print
 
 // A thread that does not move while its stack is read.
 struct StuckThread {
-  std::string title;  // "thread 0 runs"
+  std::string title;  // "thread 0 is running"
   pid_t pid = 0;      // as /proc has it; 0: its stack cannot be read
   std::string program = {};
   // cmapsim's own files in the process, whose frames are left out.

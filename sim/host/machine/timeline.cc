@@ -19,7 +19,7 @@ void Timeline::BeginRun(const Plan& plan) {
 }
 
 void Timeline::MoveTo(Nanos until_ns) {
-  CheckInvariant(until_ns >= now_ns_, "virtual time has gone back");
+  CheckInvariant(until_ns >= now_ns_, "virtual time went backwards");
   now_ns_ = until_ns;
   shared_.now_ns.store(now_ns_, std::memory_order_relaxed);
   for (; NextWake() <= now_ns_; wakes_.erase(wakes_.begin())) wakes_.front().second->Wake(POLLIN);

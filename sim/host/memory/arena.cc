@@ -211,7 +211,7 @@ void Arena::Free(void* block) {
   if (header.state != kLive) AbortOnInvalidFree();
   const char* const guard = static_cast<char*>(block) + header.size;
   if (std::count(guard, guard + kGuard, static_cast<char>(kGuardByte)) != kGuard) {
-    std::fputs("a block of memory was written behind its end\n", stderr);
+    std::fputs("heap buffer overflow: memory was written past the end of a block\n", stderr);
     std::abort();
   }
   if (MarksShadow()) MarkFreed(block, std::min(header.size, kMostPoisoned));
@@ -236,7 +236,7 @@ void Arena::ReleaseOldest() {
   const size_t poisoned = std::min(header.size, kMostPoisoned);
   if (poisoned > 0 && (static_cast<unsigned char>(block[0]) != kFreedByte ||
                        std::memcmp(block, block + 1, poisoned - 1) != 0)) {
-    std::fputs("a block of memory was written after it was freed\n", stderr);
+    std::fputs("use after free: a block was written after it was freed\n", stderr);
     std::abort();
   }
   if (MarksShadow()) Unmark(block, header.size + kGuard);

@@ -110,7 +110,7 @@ TEST(ArenaDeathTest, AWriteBehindABlockAbortsWhenItIsFreed) {
   for (const size_t size : {0, 16, 100, 65536, 300'000}) {
     char* const block = static_cast<char*>(arena.Allocate(size, size == 100 ? 64 : 16));
     block[size] = 0;
-    EXPECT_DEATH(arena.Free(block), "written behind its end") << size;
+    EXPECT_DEATH(arena.Free(block), "heap buffer overflow") << size;
   }
 }
 

@@ -147,17 +147,18 @@ tl::expected<DynamicSymbols, std::string> SymbolsOfImage(std::span<char> image) 
   const std::unique_ptr<Elf, int (*)(Elf*)> elf(elf_memory(image.data(), image.size()), &elf_end);
   GElf_Ehdr head;
   size_t sections = 0;
-  if (gelf_getehdr(elf.get(), &head) == nullptr) return wrong("it is no ELF file");
+  if (gelf_getehdr(elf.get(), &head) == nullptr) return wrong("not an ELF file");
   if (head.e_ident[EI_CLASS] != ELFCLASS64 || head.e_machine != EM_X86_64) {
-    return wrong("it is not for x86-64");
+    return wrong("not an x86-64 ELF file");
   }
   if (elf_getshdrnum(elf.get(), &sections) != 0 || sections < head.e_shnum) {
-    return wrong("its section headers are cut off");
+    return wrong("the section headers are truncated");
   }
   const ElfTable symbols = TableOf(elf.get(), SHT_DYNSYM);
-  if (symbols.elf == nullptr) return wrong("it has no table of dynamic symbols");
-  if (symbols.entries == nullptr) return wrong("its symbols are cut off");
-  if (elf_strptr(elf.get(), symbols.names, 0) == nullptr) return wrong("its symbols have no names");
+  if (symbols.elf == nullptr) return wrong("no dynamic symbol table");
+  if (symbols.entries == nullptr) return wrong("the symbol table is truncated");
+  if (elf_strptr(elf.get(), symbols.names, 0) == nullptr)
+    return wrong("the symbol name table is missing");
 
   DynamicSymbols out;
   out.soname = SonameIn(TableOf(elf.get(), SHT_DYNAMIC));

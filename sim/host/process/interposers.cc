@@ -82,11 +82,11 @@ ErrorOr<void> CheckInterposer(std::string_view place, const std::string& path,
   const size_t all = missing.size();
   std::erase_if(missing, exports);
   if (missing.empty()) return {};
-  return Error(path + " does not export " + std::to_string(missing.size()) + " of the " +
-               Count(all, "function") + " that it must intercept, such as " + missing.front() +
-               ", so cmapsim would miss calls and cannot judge. The file was linked wrongly, or "
-               "belongs to another version; build and install cmapsim again, without linker "
-               "options that hide symbols");
+  return Error(
+      path + " does not export " + std::to_string(missing.size()) + " of the " +
+      Count(all, "function") + " that it must intercept, such as " + missing.front() +
+      ", so cmapsim would miss calls. The file was linked incorrectly, or belongs to another "
+      "version; rebuild and reinstall cmapsim without linker options that hide symbols");
 }
 
 }  // namespace host

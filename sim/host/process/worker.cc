@@ -94,7 +94,7 @@ class Worker {
       std::memcpy(&request, message.data(), sizeof request);
       const auto plan = DecodePlan(std::string_view(message).substr(sizeof request));
       constexpr std::string_view kUndecoded =
-          "Ethe plan could not be decoded: command and worker are of different builds";
+          "Ecannot decode the plan: the command and the worker are from different builds";
       if (plan) RunPlan(*plan, request);
       if (!command_.Send(plan ? "D" + NewlyCalledImports() : std::string(kUndecoded))) return;
     }
@@ -103,8 +103,10 @@ class Worker {
  private:
   // What a case has left would change the trace of the next one.
   void CheckCleanState() {
-    CheckInvariant(memory_.arena().live_blocks() == 0, "memory of the last case is left");
-    CheckInvariant(host_.descriptors().open_count() == 0, "a descriptor of the last case is left");
+    CheckInvariant(memory_.arena().live_blocks() == 0,
+                   "memory from the previous case is still allocated");
+    CheckInvariant(host_.descriptors().open_count() == 0,
+                   "a descriptor from the previous case is still open");
   }
 
   void RunPlan(const Plan& plan, const RunRequest& request) {
@@ -156,7 +158,7 @@ void MakeMallocRetainFreedMemory() {
 int Main(int argc, char** argv, StackMemory& stack) {
   const std::string library = LibraryPathInArguments(argc, argv);
   if (library.empty()) {
-    std::fputs("cmapsim's worker is started by cmapsim, not by hand\n", stderr);
+    std::fputs("this is cmapsim's internal worker program; do not run it directly\n", stderr);
     return 2;
   }
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -212,8 +214,7 @@ int main(int argc, char** argv) {
   int status = 2;
   const int error = stack.Run([&] { status = cmapsim::Main(argc, argv, stack); });
   if (error != 0) {
-    std::fprintf(stderr, "cmapsim's worker cannot have a stack of its own: %s\n",
-                 std::strerror(error));
+    std::fprintf(stderr, "cmapsim's worker cannot allocate its stack: %s\n", std::strerror(error));
   }
   return status;
 }

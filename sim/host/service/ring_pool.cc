@@ -35,7 +35,7 @@ RingBlock::RingBlock(size_t data_size) : data_size_(data_size) {
   const int memory = memfd_create("cmapsim-rings", MFD_CLOEXEC);
   const size_t bytes = kRingCount * (kRingHeaderMapping + data_size_);
   if (memory < 0 || ftruncate(memory, static_cast<off_t>(bytes)) != 0) {
-    Fail("shared memory for rings");
+    Fail("shared memory for ring buffers");
   }
   MapView(client, memory);
   MapView(server, memory);
@@ -50,12 +50,12 @@ RingBlock::~RingBlock() {
 void RingBlock::MapView(View& view, int memory) const {
   view.data_size_ = data_size_;
   void* base = Real().mmap(nullptr, view.size(), PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  if (base == MAP_FAILED) Fail("address space for rings");
+  if (base == MAP_FAILED) Fail("address space for ring buffers");
   view.base_ = static_cast<char*>(base);
   const auto map = [memory](char* at, size_t size, size_t offset) {
     if (Real().mmap(at, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED, memory,
                     static_cast<off_t>(offset)) == MAP_FAILED) {
-      Fail("a mapping of rings");
+      Fail("a mapping for ring buffers");
     }
   };
   map(view.header(0), kRingCount * kRingHeaderMapping, 0);

@@ -33,7 +33,7 @@ VirtualService::VirtualService(Timeline& time, HostLines& lines, Injector& injec
   void* pages = Real().mmap(nullptr, kServiceConnections * kControlPage, PROT_READ | PROT_WRITE,
                             MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (pages == MAP_FAILED) {
-    std::perror("cmapsim: cannot make control pages");
+    std::perror("cmapsim: cannot allocate control pages");
     std::abort();
   }
   control_pages_ = static_cast<char*>(pages);

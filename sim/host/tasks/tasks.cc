@@ -14,7 +14,7 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
-constexpr char kTwoTasksRun[] = "a task runs while another one has the turn";
+constexpr char kTwoTasksRun[] = "a task is running while another task is scheduled";
 
 void RunDestructor(void (*destructor)(void*), void* object) {
   SetClient(Caller::kClient);
@@ -45,7 +45,7 @@ Tasks::Tasks() {
 Tasks::~Tasks() { Real().sem_destroy(&first().own_turn); }
 
 void Tasks::BeginRun() {
-  CheckInvariant(tasks_.size() == 1, "a task of the last case is left");
+  CheckInvariant(tasks_.size() == 1, "a task from the previous case still exists");
   ClientThread& me = first();
   me.thread = pthread_self();
   me.waiting = nullptr;
