@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size);
 __attribute__((weak)) int LLVMFuzzerInitialize(int* argc, char*** argv);
 
 static void refuse(const char* path) {
-  fprintf(stderr, "cmapsim: %s: %s; expected an input, or a directory of inputs\n", path,
+  fprintf(stderr, "cmapsim: %s: %s; expected an input file or a directory of inputs\n", path,
           strerror(errno));
   exit(2);
 }
@@ -75,7 +75,7 @@ int main(int argc, char** argv) {
   long inputs = 0;
   for (int i = 1; i < argc; ++i) inputs += run_all(argv[i]);
   if (inputs == 0) {
-    fputs("cmapsim: there is no input; expected files, or directories of files\n", stderr);
+    fputs("cmapsim: no input files; pass files or directories\n", stderr);
     return 2;
   }
   g_has_directory ? cmapsim_fuzz_conclude_1() : cmapsim_fuzz_conclude_files_1();

@@ -44,9 +44,8 @@ void ReportAndForwardSignal(int signal, siginfo_t* info, void* context) {
     deadline.emplace(is_timeout ? kStatusOfTimeout : kStatusOfCrash);
   if (is_timeout) {
     ++TheEvidence().timeouts;
-    RunningInput::Current()->Report(
-        "timeout: the input has taken as long as the fuzzer's -timeout allows",
-        Stacks::kOfAllThreads);
+    RunningInput::Current()->Report("timeout: the input exceeded the fuzzer's -timeout",
+                                    Stacks::kOfAllThreads);
   }
   if (IsSignalOfDefect(signal) && RunningInput::Current() != nullptr)
     RunningInput::Current()->Report("crash: " + SignalName(signal), Stacks::kNone,
@@ -74,16 +73,17 @@ void FailIfClientSpins(int /*signal*/) {
     return;
   const HarnessScope harness;
   const ReportDeadline deadline(kStatusOfCrash);
-  RunningInput::Current()->Fail("spin: the client has used the processor for 10 s without any call",
-                                Stacks::kOfAllThreads);
+  RunningInput::Current()->Fail(
+      "spin: the client used 10 s of CPU time without calling the C library",
+      Stacks::kOfAllThreads);
 }
 
 void OnAllocation(void* /*block*/, size_t size) {
   const size_t most_mib = TheEngine().most_mib;
   if (most_mib == 0 || size >> 20 < most_mib) return;
   if (InClient())
-    RunningInput::Current()->Fail("out of memory: the client allocates " + std::to_string(size) +
-                                  " bytes");
+    RunningInput::Current()->Fail("out of memory: the client tried to allocate " +
+                                  std::to_string(size) + " bytes");
   SetClient(Caller::kHarness);  // libFuzzer's hook follows, and writes a real file
 }
 

@@ -89,13 +89,13 @@ void RegisterVerdictAtExit() {
   if (std::ranges::any_of(files, &ConnectsToOtherService)) MarkOtherServicesUsed();
   if (!AdoptProgram(files)) return;
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
-    Refuse("the C library is linked before cmapsim-fuzz; expected -lc after it, or not at all");
+    Refuse("the C library is linked before cmapsim-fuzz; move -lc after it, or omit -lc");
   for (const auto& [symbol, name] :
        {std::pair("__tsan_init", "ThreadSanitizer"), {"__msan_init", "MemorySanitizer"}}) {
     if (dlsym(RTLD_DEFAULT, symbol) == nullptr) continue;
     Refuse(std::string(name) +
-           " does not see what the simulated calls do, and is not supported; "
-           "expected -fsanitize=address,undefined, or no sanitizer");
+           " is not supported, because it cannot see the effects of simulated calls; use "
+           "-fsanitize=address,undefined or no sanitizer");
   }
   DetectEngine({argv, static_cast<size_t>(argc)}, IsProgramWithMain());
   g_on_internal_error = [](const char* message) {
@@ -213,7 +213,8 @@ void cmapsim_fuzz_report_1(const char* finding) {
 void cmapsim_fuzz_printed_1(const char* text) { ReadTextOfSanitizer(text); }
 
 void cmapsim_fuzz_summary_1(const char* line, void (*save_input)()) {
-  cmapsim_fuzz_report_1("a sanitizer has reported the above; this was the last input");
+  cmapsim_fuzz_report_1(
+      "a sanitizer reported the error above; the trace and plan below belong to the last input");
   RestoreStandardError();
   PrintSummaryOfSanitizer(line, /*is_during_input=*/RunningInput::Current() != nullptr, save_input);
 }

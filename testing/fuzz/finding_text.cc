@@ -33,16 +33,15 @@ std::string EndingText(EndingKind ending, std::string_view given) {
   const std::string detail(given);
   switch (ending) {
     case EndingKind::kLivelock:
-      return "spin: the client makes calls without ever waiting";
+      return "spin: the client is in a busy loop, and keeps making calls without waiting";
     case EndingKind::kExit:
-      return "exit: the client has ended the process with " + detail +
-             "; expected that `run` returns";
+      return "exit: the client exited with status " + detail + "; `run` must return instead";
     case EndingKind::kCrash:
-      return "crash: " + detail + " has ended the client";
+      return "crash: " + detail + " terminated the client";
     case EndingKind::kDeadlock:
-      return "deadlock: the client waits for what can never come (" + detail + ")";
+      return "deadlock: the client is blocked forever (" + detail + ")";
     case EndingKind::kStall:
-      return "stall: the client has only waited and woken for an hour (" + detail + ")";
+      return "stall: the client was still waiting after one virtual hour (" + detail + ")";
     default:
       return std::string(EndingName(ending)) + ": " + detail;
   }
@@ -51,22 +50,24 @@ std::string EndingText(EndingKind ending, std::string_view given) {
 std::string FindingText(std::string_view finding, std::string_view trace, const Plan& plan,
                         const std::vector<std::string>& beyond_plan) {
   std::string comments;
-  for (const std::string& fact : beyond_plan)
-    comments += "# The plan cannot say all: " + fact + ".\n";
+  for (const std::string& fact : beyond_plan) comments += "# Not in the plan: " + fact + ".\n";
   const bool hangs_up = plan.transport == Transport::kSocket && !plan.steps.empty() &&
                         plan.steps.back().op == Op::kService &&
                         plan.steps.back().action == ServiceAction::kKill;
   return "\ncmapsim: " + std::string(finding) + "\nThe end of the trace:\n" + EndOfTrace(trace) +
          "The plan, for `cmapsim run --plan=FILE -- PROGRAM`:\n---\n" + FormatGeneratedPlan(plan) +
          comments +
-         (hangs_up ? "# A program notices the last death only with `transport: shm`.\n" : "") +
+         (hangs_up ? "# With `cmapsim run`, a program notices the last kill of corosync only if "
+                     "you set `transport: shm`.\n"
+                   : "") +
          "...\n\n";
 }
 
 std::string ListOpenDescriptors(const Descriptors& descriptors, DescriptorReader& earlier,
                                 std::string_view trace) {
   std::vector<std::string> names;
-  for (const int fd : descriptors.OpenReal()) names.push_back("the file " + std::to_string(fd));
+  for (const int fd : descriptors.OpenReal())
+    names.push_back("descriptor " + std::to_string(fd) + " (a file)");
   if (descriptors.open_count() > 0) {
     earlier.Read(trace);
     const auto traced = earlier.Open();
@@ -75,8 +76,8 @@ std::string ListOpenDescriptors(const Descriptors& descriptors, DescriptorReader
       const OpenDescriptor open = traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe"};
       if (descriptors.all()[static_cast<size_t>(i)] == nullptr || open.concerns_library) continue;
       const std::string name = open.handle.empty()
-                                   ? "descriptor " + std::to_string(fd) + " of " + open.call
-                                   : "the connection " + open.handle;
+                                   ? "descriptor " + std::to_string(fd) + " (" + open.call + ")"
+                                   : "connection " + open.handle;
       if (std::ranges::count(names, name) == 0) names.push_back(name);
     }
   }

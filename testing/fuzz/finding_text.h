@@ -20,7 +20,7 @@ inline namespace fuzz {
                                       const Plan& plan,
                                       const std::vector<std::string>& beyond_plan);
 
-// Lists what the client has left open: "the connection h1, descriptor 65 of eventfd". What libcmap
+// Lists what the client has left open: "connection h1, descriptor 65 (eventfd)". What libcmap
 // or libqb leak themselves is left out. `earlier` has read the lines before `trace`.
 [[nodiscard]] std::string ListOpenDescriptors(const Descriptors& descriptors,
                                               DescriptorReader& earlier, std::string_view trace);

@@ -38,8 +38,8 @@ void RefuseEarlierThreads(size_t own) {
     if (CountOwnThreads() <= expected) return;
   }
   Refuse(
-      "the program has started a thread before `run`, which cmapsim cannot schedule; expected "
-      "that `run` starts and joins all threads of the client");
+      "the program started a thread before `run`, and cmapsim cannot schedule that thread; start "
+      "and join all client threads inside `run`");
 }
 
 bool EqualsStringArray(const char* const* entries, const std::vector<std::string>& expected) {
@@ -102,8 +102,8 @@ Fuzzer& Fuzzer::Get(std::unique_ptr<Client> (*make_client)()) {
   if (current_ == nullptr) current_ = new Fuzzer(make_client());
   if (RunningInput::Current() != nullptr)
     Refuse(
-        "cmapsim_fuzz was called by the client that it runs; with cmapsim-cc, expected a fuzz "
-        "target without a `main`");
+        "cmapsim_fuzz was called during an input; a fuzz target that is built with cmapsim-cc must "
+        "not define `main`");
   return *current_;
 }
 
@@ -118,9 +118,9 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
   if (!target) Refuse("cmapsim_fuzz_target: " + target.error());
   if ((given.faults & (CMAPSIM_ALLOCATIONS | CMAPSIM_MESSAGES)) != 0 && !host_.runs_process()) {
     Refuse(
-        std::string("cmapsim_fuzz_target: faults has ") +
+        std::string("cmapsim_fuzz_target: faults includes ") +
         ((given.faults & CMAPSIM_ALLOCATIONS) != 0 ? "CMAPSIM_ALLOCATIONS" : "CMAPSIM_MESSAGES") +
-        "; expected a target that is built with cmapsim-cc");
+        ", which requires building the target with cmapsim-cc");
   }
   NoteFaultsThatTargetOmits(*target);
   target->has_cluster_keys = NeedsClusterKeys();

@@ -302,8 +302,8 @@ int ShutDownForLibqb(int fd, int how) {
 int ConnectForLibqb(int fd, const sockaddr* address, socklen_t size) {
   if (InClient()) return ConnectAndRecordRefusal(fd, address, size);
   RefuseWithStackTrace(
-      "the program connects to a service outside of `run`, where it would reach the machine's own; "
-      "expected cmap_initialize inside `run` or `main`, and not in a constructor");
+      "the program tried to connect outside `run`, where it would reach this machine's real "
+      "corosync; call cmap_initialize inside `run` or `main`, not in a constructor");
 }
 
 void* HandleOf(const LoadedFile& file) { return dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD); }

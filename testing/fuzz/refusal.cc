@@ -80,8 +80,8 @@ void RefuseWithStackTrace(const std::string& problem) {
 void WatchSystemCallsOrWarn() {
   static bool has_said = false;
   if (WatchThisThread(ClientCode::kFuzzTarget) || std::exchange(has_said, true)) return;
-  Say("note: cmapsim cannot watch the client's system calls, which takes Linux 5.11 and no "
-      "valgrind; so a call that it does not intercept in the C library reaches the machine");
+  Say("note: cmapsim cannot monitor the client's system calls before Linux 5.11 or under valgrind, "
+      "so calls that it does not intercept in the C library will reach the real system");
 }
 
 void MarkOtherServicesUsed() { g_needs_corosync = true; }
@@ -98,17 +98,15 @@ std::string SuggestedFuzzCommand() {
 void RefuseCall(std::string_view lacking) {
   SetClient(Caller::kHarness);
   if (g_host->runs_process()) {
-    RefuseWithStackTrace(
-        "the program needs " + std::string(lacking) +
-        ", which is not simulated in a fuzzer of cmapsim-cc; give it arguments that avoid "
-        "this, or fuzz a plain build with " +
-        SuggestedFuzzCommand());
+    RefuseWithStackTrace("the program needs " + std::string(lacking) +
+                         ", which fuzzers built with cmapsim-cc do not simulate; run the program "
+                         "with arguments that avoid this, or fuzz an ordinary build with " +
+                         SuggestedFuzzCommand());
   }
-  RefuseWithStackTrace(
-      "the client needs " + std::string(lacking) +
-      ", which cmapsim/fuzz.h does not simulate; leave that out of the fuzz target, or fuzz "
-      "the whole program with " +
-      SuggestedFuzzCommand());
+  RefuseWithStackTrace("the client needs " + std::string(lacking) +
+                       ", which cmapsim/fuzz.h does not simulate; avoid this in the fuzz target, "
+                       "or fuzz the whole program with " +
+                       SuggestedFuzzCommand());
 }
 
 }  // namespace fuzz

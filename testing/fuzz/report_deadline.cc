@@ -49,7 +49,8 @@ void SaveInputWithoutAllocation(const std::string& bytes) {
   RestoreDirectory();
   const int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666);
   if (fd >= 0 && WriteWithoutAllocation(fd, {bytes}))
-    WriteWithoutAllocation(DescriptorOfMessages(), {"cmapsim: the last input is in ", path, "\n"});
+    WriteWithoutAllocation(DescriptorOfMessages(),
+                           {"cmapsim: saved the last input to ", path, "\n"});
 }
 
 void ExitAtDeadline(int /*signal*/) {
@@ -62,8 +63,8 @@ void ExitAtDeadline(int /*signal*/) {
   WriteWithoutAllocation(
       DescriptorOfMessages(),
       {"\ncmapsim: ", g_status_at_deadline == kStatusOfTimeout ? "timeout" : "crash",
-       ": its report has not ended within 30 s. It was probably inside malloc or free, for example "
-       "because the heap is corrupted\n"});
+       ": the report did not finish within 30 s. The client was probably interrupted inside malloc "
+       "or free, which can indicate heap corruption\n"});
   if (RunningInput::purpose() != RunPurpose::kTrial) {
     ++TheEvidence().findings;
     if (TheEngine().searches && RunningInput::Latest() != nullptr)

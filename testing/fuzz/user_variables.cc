@@ -36,8 +36,8 @@ unsigned ParseFaultKinds(std::string_view text) {
   for (const std::string_view word : SplitAt(text, ',')) {
     const auto index = FindWord(Trimmed(word, " "), kKindNames);
     if (!index) {
-      Refuse("CMAPSIM_FUZZ_FAULTS: " + Quoted(word) + " is no kind of faults; expected some of " +
-             FormatFaultKinds(~0U) + ", or only none");
+      Refuse("CMAPSIM_FUZZ_FAULTS: unknown fault kind " + Quoted(word) +
+             "; expected \"none\" or a subset of " + FormatFaultKinds(~0U));
     }
     kinds |= kKindBits[*index];
   }
@@ -56,8 +56,8 @@ std::string ReadOverlayDirectory() {
   std::error_code error;
   if (!std::filesystem::is_directory(path, error) || access(path, R_OK | X_OK) != 0) {
     Refuse("CMAPSIM_FUZZ_FILES: " + std::string(path) +
-           " is no directory that can be read; expected one whose files lie over the machine's, "
-           "such as DIRECTORY/sys/kernel/config for /sys/kernel/config");
+           " is not a readable directory; expected a directory to overlay on the file system, so "
+           "that DIRECTORY/proc/misc is read as /proc/misc");
   }
   return std::filesystem::canonical(path, error).string();
 }
@@ -68,8 +68,9 @@ unsigned ChosenFaultKinds() { return GivenFaultKinds().value_or(kAllFaultKinds);
 
 void NoteFaultsThatTargetOmits(const FuzzTarget& target) {
   if (const unsigned lacking = GivenFaultKinds().value_or(0) & ~target.faults; lacking != 0) {
-    Say("note: CMAPSIM_FUZZ_FAULTS cannot add " + FormatFaultKinds(lacking) +
-        " to the faults of the fuzz target, which are " + FormatFaultKinds(target.faults));
+    Say("note: CMAPSIM_FUZZ_FAULTS cannot enable " + FormatFaultKinds(lacking) +
+        ", because the fuzz target's `faults` field limits the faults to " +
+        FormatFaultKinds(target.faults));
   }
 }
 

@@ -27,7 +27,7 @@ is_library "lib \"a'.so"
 echo '-c -- indirect.c' >words
 ends 0 cmapsim-cc -Werror @words -lunused
 echo '@words @circle' >circle
-expect 2 '@circle: includes itself' cmapsim-cc @circle
+expect 2 '@circle: the response file includes itself' cmapsim-cc @circle
 expect 1 "no such file or directory: '@missing'" cmapsim-cc @missing
 # Linux would not pass this word as an argument.
 printf -- '-E -P -x c - -DTEXT=\\"%0600000d\\" -DOTHER=\\"a\\\\\\ b\\"' 0 >long
@@ -41,7 +41,7 @@ ends 0 cmapsim-cc -r -o joined.o indirect.o
 ends 0 cmapsim-cc -o program joined.o -lcmap -fuse-ld=missing -Xlinker -E -Xlinker -S -Xlinker -rpath -Xlinker /a,b
 is_fuzzer program
 expect 0 '/a,b:' readelf -d program
-expect 2 '-Xlinker is the last argument' cmapsim-cc joined.o -Xlinker
+expect 2 'missing argument to -Xlinker' cmapsim-cc joined.o -Xlinker
 
 test_case 'commands that link nothing'
 echo 'int declared(void);' >header.h
@@ -56,7 +56,7 @@ unset CMAPSIM_FUZZ_ENGINE
 
 test_case 'switching AddressSanitizer off gets a note'
 ends 0 cmapsim-cc -fno-sanitize=undefined,address -fsyntax-only indirect.c
-says 'switches AddressSanitizer off'
+says 'note: -fno-sanitize disables AddressSanitizer'
 ends 0 cmapsim-cc -fno-sanitize=all -fsanitize=undefined,address -fsyntax-only indirect.c
 [[ $err != *note* ]] || fail "$last" 'expected no note' "$err"
 
@@ -64,10 +64,10 @@ test_case 'links that would hide what cmapsim needs'
 echo '{ local: *; };' >all.map
 echo '--exclude-libs ALL' >for_linker
 ends 0 cmapsim-cc -o program indirect.o -lcmap -Wl,-O1,-version-script -Xlinker all.map -Wl,@for_linker,--gc-sections --ld-path=ld.gold
-says 'linked without -version-script=all.map'
-says 'linked without --exclude-libs=ALL'
+says 'ignoring -version-script=all.map'
+says 'ignoring --exclude-libs=ALL'
 is_fuzzer program
-expect 2 'expected a link without -static' cmapsim-cc -static -o program indirect.o -lcmap
+expect 2 'remove -static' cmapsim-cc -static -o program indirect.o -lcmap
 echo 'VERSION { { local: *; }; }' >hides.ld
 for option in hides.ld -Wl,--default-symver -fno-sanitize={address,all}; do
   ends 0 cmapsim-cc -o program indirect.c -lcmap "$option"

@@ -32,7 +32,7 @@ for way in output cloexec cloexec-last sigchld wnohang in-callback polls-output 
 done
 for way in awaits-byte polls-byte polls-ready semaphore; do
   fuzz 2 children 500 -- $way
-  says 'the program waits for a child'
+  says 'the program waited for a child'
 done
 for way in loop-sleeps loop-with-timer loop-with-thread; do
   fuzz 0 children 100 -- $way
@@ -42,7 +42,7 @@ says 'note: both sides of a fork call libcmap'
 for way in command exit-code; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 2 children 500 -- $way
   says 'of the inputs aborted after'
-  says 'may or may not be a defect'
+  says 'either a defect or an effect of the simulation'
 done
 
 test_case 'a family of processes prints what it prints on Linux'
@@ -55,7 +55,7 @@ sed -n "/^The end of the program's output/,/^\$/s/^  //p" "$work/err" | diff on-
 test_case 'what is not simulated is named, with the command that can run it'
 fuzz 2 forks 0 -- needs-command
 fuzz 2 forks 0 -- queues-value
-says 'the program needs sigqueue of a value'
+says 'the program needs sigqueue with a value'
 says 'cmapsim fuzz -- PROGRAM'
 fuzz 2 forks 0 -- awaits-exec
 says 'the program needs execv,'

@@ -65,8 +65,8 @@ while read -r what needs; do
 done <<'END'
 seccomp seccomp
 mount a mount that changes
-rename renaming a directory of the machine
-limit a file beyond its own RLIMIT_FSIZE
+rename a rename of a real directory
+limit a file larger than its own RLIMIT_FSIZE
 END
 
 test_case 'a fuzz target changes no real file outside of its run either'
@@ -82,7 +82,7 @@ says 'after the run'
 
 test_case 'a missing directory of given files is refused'
 CMAPSIM_FUZZ_FILES=missing fuzzes 2 ../empty -- alone
-says 'CMAPSIM_FUZZ_FILES: missing is no directory'
+says 'CMAPSIM_FUZZ_FILES: missing is not a readable directory'
 
 test_case 'files in memory have a limit'
 fuzzes 77 ../empty -- full abort
@@ -91,7 +91,7 @@ says '64 MiB, then No space left on device'
 
 test_case 'each input begins with fresh files'
 fuzzes 0 -runs=300 -seed=1 -- fresh
-says 'cmapsim: pretended: in memory: 2 files'
+says 'cmapsim: simulated: 2 files in memory'
 
 test_case 'cmapsim loads a module before main, where nothing watches it, only if that changes nothing'
 gcc -shared -fPIC -o module.so "$from/rude_module.c" || exit 1
@@ -114,14 +114,14 @@ fuzzes 2 -runs=5 -seed=1 -- maps 9<>mapped
 says 'needs mmap'
 [[ $(<mapped) == old ]] || fail "$last" 'it has written through a mapping'
 
-test_case 'the summary says what was pretended'
+test_case 'the summary says what was simulated'
 fuzzes 0 -runs=20 -seed=1 -- assigns
-says 'cmapsim: pretended: in memory: 1 file'
+says 'cmapsim: simulated: 1 file in memory'
 fuzzes 77 ../empty -- assigns abort
 says 'cmapsim: crash: SIGABRT'
 
 fuzzes 0 -runs=20 -seed=1 -- settings
-says 'without effect: 2 changes of priority'
+says '2 priority changes'
 
 test_case 'mounts and reboots do not reach the machine'
 # If the idle machine failed, the next scenes would only reach these namespaces and this file.
@@ -138,11 +138,11 @@ CMAPSIM_FUZZ_FILES=../given fuzzes 77 ../empty -- alone abort
 says "output:
   /sys/kernel/config/dlm/name: 9 'givenmore'
   the end"
-says 'cmapsim: pretended: in memory: 3 files, 1 directory; given: 4 files; silent: 3 sockets, 1 device; refused: 1 connection; without effect: 1 change of mounts, 2 changes of priority'
+says 'cmapsim: simulated: 3 files in memory, 1 directory in memory, 4 files from CMAPSIM_FUZZ_FILES, 3 idle sockets, 1 idle device, 1 refused connection, 1 mount operation, 2 priority changes'
 
 for scene in reboots resets; do
   fuzzes 0 -runs=100 -seed=1 -- $scene
-  says 'ended at a reboot'
+  [[ $err == *'cmapsim: simulated: '*'a reboot'* ]] || fail "$last" 'expected a simulated reboot' "$err"
 done
 [[ ! -s trigger ]] || fail "$last" 'it has written to sysrq-trigger'
 

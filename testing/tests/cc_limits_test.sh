@@ -10,17 +10,17 @@ export ASAN_OPTIONS=symbolize=0 # no stack is needed
 test_case 'a file size limit'
 for kib in 4 1000; do
   ends 2 prlimit --fsize=$((kib * 1024)) ./pool -runs=10 -seed=1
-  says 'has reached the file size limit'
+  says 'reached the file size limit'
 done
 
 test_case 'a directory that libFuzzer cannot write to'
 TMPDIR=missing ends 2 ./pool -fork=1 -runs=10
-says 'expected a writable directory in TMPDIR'
+says 'set TMPDIR to a writable directory'
 mkdir -m 555 locked
 # Root can write to any directory, unless it gives up that capability.
 ((EUID == 0)) && limited=(setpriv --bounding-set=-dac_override) || limited=()
 ends 2 env -C locked "${limited[@]}" ../pool -jobs=1 -runs=10
-says 'for the logs of -jobs'
+says '; -jobs needs a writable working directory'
 
 test_case 'a search restarts before the records of finished threads fill the memory'
 fuzz 0 pool 1200 -rss_limit_mb=100

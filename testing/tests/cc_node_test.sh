@@ -15,21 +15,21 @@ test_case 'the program runs as root'
 as_user=()
 ((EUID != 0)) || as_user=(unshare --map-user=7 --map-group=7)
 ends 77 "${as_user[@]}" ./fuzzer empty -- root
-says 'ran as root'
+says 'running as root'
 ends 77 "${as_user[@]}" ./fuzzer empty -- user
 
 test_case 'CMAPSIM_FUZZ_FAULTS chooses the kinds of faults'
 fuzz 1 fuzzer 3000 -- careless
-says 'CMAPSIM_FUZZ_FAULTS=delays,errors searches without failed allocations'
+says 'CMAPSIM_FUZZ_FAULTS=delays,errors to search without allocation failures'
 CMAPSIM_FUZZ_FAULTS=delays,errors ends 1 ./fuzzer crash -- careless
-says "a replay injects the kinds of faults in an input's header"
+says "a replay ignores CMAPSIM_FUZZ_FAULTS"
 tail -c +11 crash >without-header
 CMAPSIM_FUZZ_FAULTS=delays,errors ends 0 ./fuzzer without-header -- careless
 CMAPSIM_FUZZ_FAULTS=allocations ends 1 ./fuzzer without-header -- careless
 mkdir corpus && cp crash corpus
 CMAPSIM_FUZZ_FAULTS=delays,errors fuzz 0 fuzzer 50 corpus -- careless
 CMAPSIM_FUZZ_FAULTS=delay fuzz 2 fuzzer 200
-says '"delay" is no kind of faults; expected some of delays,signals,errors,allocations,messages'
+says 'unknown fault kind "delay"; expected "none" or a subset of delays,signals,errors,allocations,messages'
 export CMAPSIM_FUZZ_FAULTS=none
 fuzz 0 fuzzer 200
 says 'and 0 had a fault injected'

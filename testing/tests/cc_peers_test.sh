@@ -28,13 +28,13 @@ finds() {
 }
 finds 1 never-regains '!has_lost_it'
 finds 1 one-leaves 'left_count <= 1'
-finds 1 no-retry 'corosync has refused'
+finds 1 no-retry 'corosync refused'
 finds 1 named-sender 'violated: node == g_own'
 finds 77 no-peers 'sent a copy of 16 bytes'
-finds 77 leak 'unreachable blocks'
+finds 77 leak 'unreachable memory blocks'
 finds 1 long-write 'WRITE of size 1'
 finds 1 short-message heap-buffer-overflow
-says 'CMAPSIM_FUZZ_FAULTS=delays,errors,allocations searches without such messages'
+says 'CMAPSIM_FUZZ_FAULTS=delays,errors,allocations to search without such messages'
 CMAPSIM_FUZZ_FAULTS=delays,errors,allocations fuzz 0 fuzzer 1000 -- short-message
 
 # replay STATUS WAY ACTIONS: runs the fuzz target on one input.
@@ -54,9 +54,9 @@ replay 0 has-device '\xe6\x0c\0\0\0'
 test_case 'the leak check repeats refusals and shutdown requests'
 replay 0 reconnects '\xe6\x15\0\0\0\xe6\x17\0\0\1'
 replay 77 leaks-when-refused '\xe6\x15\0\0\0'
-says 'unreachable blocks'
+says 'unreachable memory blocks'
 replay 77 leaks-at-shutdown '\xe6\x17\0\0\0'
-says 'unreachable blocks'
+says 'unreachable memory blocks'
 
 # Each event is a step of a real cluster, and an action that comes 10 s after the last one. The
 # program runs on node 1 of the nodes a, b and c.

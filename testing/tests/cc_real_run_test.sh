@@ -15,7 +15,7 @@ test_case 'the options of a search end a program that is no fuzzer before its ma
 for option in -runs=10 -max_total_time=1; do
   ends 2 ./linked -seed=1 $option
   prints_just ''
-  says "has got $option, but it is no fuzzer: it calls libcmap only through ./libplain.so, which cmapsim-cc has not built"
+  says "was given $option, but it is not a fuzzer: it calls libcmap only through ./libplain.so, which was not built with cmapsim-cc"
 done
 ends 2 ./loads ./libplugin.so -runs=10
 prints_just ''
@@ -26,12 +26,12 @@ ends 3 ./loads ./missing.so -- -runs=10
 while read -r program argument reason; do
   ends 2 "$program" "$argument"
   prints 'main has 1 arguments'
-  says 'would connect to the CMAP service of this machine, but it is no fuzzer'
+  says "tried to connect to this machine's real corosync, but it is not a fuzzer"
   says "$reason"
   run 0 -- "$program" "$argument"
 done <<'END'
 ./linked corpus Build that library with cmapsim-cc
-./loads ./libplugin.so ./libplugin.so, which it has loaded with dlopen
+./loads ./libplugin.so ./libplugin.so, which it loaded with dlopen
 ./loads libcmap.so.4 not through dlsym
 END
 
@@ -44,6 +44,6 @@ cmapsim-cc -o early "$from/indirect.c" -Wl,--no-as-needed ./libearly.so -lcmap |
 fuzz 2 early 100
 says 'not in a constructor'
 LD_PRELOAD=./libearly.so ends 2 ./loads
-says 'no fuzzer'
+says 'not a fuzzer'
 
 finish

@@ -52,7 +52,7 @@ echo 1 >small/one
 exec 3<&- 4<&- 5<&- 6<&- 7<&- 8<&-
 for habit in closes closes-listed closes-range closes-raw; do
   fuzz 0 habits 20 -- $habit 9<small/one
-  says 'which cmapsim has learnt: app.level'
+  says 'keys selected for fuzzing: app.level'
 done
 ends 0 ./habits -merge=1 merged small -- closes-range 9<small/one
 fuzz 0 habits 100 -- holds-memfd
@@ -63,58 +63,58 @@ gcc -shared -fPIC -DEAGER -o libeager.so "$from/module.c" || exit 1
 gcc -shared -fPIC -DCLIENT -o libblind.so "$from/module.c" -lcmap || exit 1
 cmapsim-cc -shared -fPIC -DCLIENT -o libcounted.so "$from/module.c" -lcmap || exit 1
 fuzz 0 habits 100 -- loads ./libplain.so
-says 'the run without faults ended by SIGTERM after 15.'
+says 'the run without faults was terminated by SIGTERM after 15.'
 fuzz 0 habits 100 -- unloads ./libcounted.so
-says 'learnt: app.level, module.key'
-[[ $err != *'no coverage counters'* ]] || fail "$last" 'expected no note' "$err"
+says 'selected for fuzzing: app.level, module.key'
+[[ $err != *'no coverage instrumentation'* ]] || fail "$last" 'expected no note' "$err"
 cmapsim-cc -shared -fPIC -DNO_BLOCK -o libreloaded.so "$from/module.c" || exit 1
 fuzz 0 habits 10 -- reloads ./libreloaded.so
 fuzz 0 habits 10 -- loads-twice ./libreloaded.so
 fuzz 2 habits 10 -- reloads ./libcounted.so
 says 'cannot run its constructors again'
 fuzz 0 habits 10 -- loads ./libblind.so
-says 'libblind.so calls libcmap and has no coverage counters'
+says 'libblind.so calls libcmap but has no coverage instrumentation'
 fuzz 2 habits 10 -- loads ./libeager.so
-says 'note: an input has loaded ./libeager.so with dlopen'
-says 'Later it ended with status 5'
+says 'note: the program loaded ./libeager.so with dlopen'
+says 'A later one exited with status 5'
 cmapsim-cc -shared -fPIC -DREGISTERS -o libregisters.so "$from/module.c" || exit 1
 fuzz 2 habits 10 -- loads ./libregisters.so
-says 'an input has loaded ./libregisters.so with dlopen'
+says 'the program loaded ./libregisters.so with dlopen'
 
 test_case 'the summary shows how far the program got'
 fuzz 2 habits 200 -- gives-up
-says $'0 inputs reached a callback\ncmapsim: the run without faults ended with status 3 after 0.00...'
+says $'0 inputs reached a callback\ncmapsim: the run without faults exited with status 3 after 0.00...'
 says $'was:\n  2\n  3\n  4\n  5\n  no device\n'
-says 'the search has missed code: the run without faults ends with status 3'
+says 'covered only part of the program: the run without faults exited with status 3'
 ends 0 ./habits -jobs=2 -workers=1 -runs=200 -seed=1 -- none
 says 'cmapsim: of 400 inputs, '
 [[ $err != *' 0 inputs reached'* && $err != *warning* ]] || fail "$last" 'expected callbacks' "$err"
 
 test_case 'a search passes only on evidence'
 fuzz 2 habits 3 -- starts-once
-says 'Later it ended with status 1 after'
+says 'A later one exited with status 1 after'
 fuzz 2 habits -1 -- tracks-once
-says 'the empty input depends on the inputs before it'
+says 'behaviour depends on earlier inputs'
 fuzz 77 habits 1000 -- late-crash
 mv crash has-key
 ends 2 ./habits has-key -- crashes-again
-says 'Later it ended with a finding'
+says 'A later one had a finding'
 PARENT=$$ fuzz 2 habits 10 -- no-child
-says 'the empty input connects and the learning runs have not'
+says 'but not in the learning runs'
 fuzz 2 habits 0 -- executes-for-key
 says 'in a learning run, the program needs execv,'
 says "The client's stack"
 gcc -O2 -c "$from/habits.c" || exit 1
 cmapsim-cc -o blind habits.o "$from/module.c" -lcmap || exit 1
 fuzz 2 blind 10 -- none
-says 'no code that has called libcmap has coverage counters'
+says 'cmapsim: the code that calls libcmap has no coverage instrumentation'
 cmapsim-cc -O2 -fno-asynchronous-unwind-tables -shared -fPIC -DTHIN -o libthin.so "$from/module.c" -lcmap || exit 1
 cmapsim-cc -o thin ./libthin.so -x c - <<<'int module_connect(long*); int main() { long h; module_connect(&h); }' || exit 1
 fuzz 0 thin 10
 gcc -fno-asynchronous-unwind-tables -DLIBRARY -c "$from/indirect.c" || exit 1
 cmapsim-cc -DLINKED -o no_tables "$from/indirect.c" indirect.o -lcmap || exit 1
 fuzz 2 no_tables 10
-says 'the search is blind'
+says 'cmapsim: the code that calls libcmap has no coverage instrumentation'
 cmapsim-cc -o mixed indirect.o -lcmap -include corosync/cmap.h -x c - \
   <<<'int library_connect(); int main() { cmap_handle_t h; cmap_initialize(&h); library_connect(); }' || exit 1
 fuzz 0 mixed 10
@@ -131,7 +131,7 @@ for mode in '-jobs=1 -runs=5 faults' '-fork=1 -runs=5 faults' '-merge=1 merged f
 done
 says 'a child was interrupted'
 ends 2 ./habits -merge=1 merged small
-says 'no input has connected'
+says 'no input connected'
 ends 2 ./blind -merge=1 merged small -- none
 ends 0 ./habits -minimize_crash=1 -runs=20 has-key -- late-crash
 ends 0 ./habits -help=1
@@ -142,7 +142,7 @@ mkdir -p long/inner leaking
 ends 77 ./habits -runs=0 long -- late-crash
 ends 77 ./habits -runs=0 -seed_inputs=long/inner/crash -- late-crash
 ends 0 ./habits -runs=0 -max_len=1 long -- none
-says 'note: -max_len cuts stored inputs'
+says 'note: -max_len truncates stored inputs'
 printf '\x60' >leaking/sets-key
 ends 77 ./habits -runs=0 leaking -- leaks
 says 'cmapsim: leak:'
@@ -164,6 +164,6 @@ says 'cmapsim: missing: No such file or directory'
 mkdir empty
 ends 2 ./like_afl -runs=1000 empty -- none
 says 'a build for AFL++ ignores -runs=1000'
-says 'there is no input'
+says 'no input files'
 
 finish

@@ -12,7 +12,7 @@ test_case "the README's example: its crash repeats alone, and its plan in a plai
 build right cc -fprofile-instr-generate="$work/profile" "$nodes"
 build wrong cc -DWRONG "$nodes"
 fuzz 0 right 5000
-says 'which cmapsim has learnt: nodelist.node.0.nodeid'
+says 'keys selected for fuzzing: nodelist.node.0.nodeid'
 [[ $out$err != *'nodes: '* ]] || fail "$last" "expected none of the output of inputs with faults"
 [[ -s $work/profile ]] || fail "$last" 'expected a profile'
 fuzz 1 wrong 20000
@@ -37,7 +37,7 @@ FAILS_AT_EXIT=1 fuzz 77 tool 10 -- -ab 'two words'
 says "  the tool's own output"
 ends 0 env -C "$work" ./tool -jobs=1 -workers=1 -runs=10 -- -ab 'two words'
 fuzz 2 tool 10 -ab
-says "expected the program's own arguments behind --"
+says "put the program's own arguments after --"
 
 test_case 'two libraries may define the same variable, and its overflow is still found'
 for name in one two; do
@@ -85,11 +85,11 @@ while read -r defect status finding; do
   [[ $defect != spin ]] || says 'SUMMARY: cmapsim: spin /...'
   ((status == 2)) || ends "$status" "$work/daemon" "$work/crash" -- "$defect"
 done <<'END'
-memory 77 leak: the number of unreachable blocks
+memory 77 leak: the number of unreachable memory blocks
 connection 77 leak: the number of open connections
 iterator 77 leak: the number of open iterators
 tracker 77 leak: the number of trackers
-unchecked 1 The plan cannot say all: allocation
+unchecked 1 Not in the plan: allocation
 late-key 77 only.in.callback
 named-key 77 app.only_in_a_comparison
 word 77 network.port
@@ -132,7 +132,7 @@ test_case "a hand-written target may exit and use GLib's default context"
 read -ra glib < <(pkg-config --cflags --libs glib-2.0)
 build clients cc -fsanitize=fuzzer "$from"/{mirror,plain_loops,glib_loop,libqb_loop,odd_clients}.c -lqb "${glib[@]}"
 CLIENT=exits_by_err fuzz 2 clients 10
-says 'the run without faults ended with status 1'
+says 'the run without faults exited with status 1'
 CLIENT=glib DEFECT=default-context fuzz 0 clients 500
 CLIENT=glib DEFECT=tries-once fuzz 77 clients 5000
 

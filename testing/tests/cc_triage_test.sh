@@ -36,10 +36,10 @@ cp crash corpus
 CMAPSIM_FUZZ_FILES='some files' ends 2 ./program crash -- two-defects
 says 'crash was found with a plan in CMAPSIM_FUZZ_PLAN, which'
 CMAPSIM_FUZZ_PLAN=plan.yaml ends 2 ./program -runs=0 corpus
-says "with files in CMAPSIM_FUZZ_FILES, and the program's arguments behind --, which"
+says "with files in CMAPSIM_FUZZ_FILES, and program arguments after --, which"
 ends 2 ./program -jobs=1 -runs=0 corpus
 ends 2 ./target crash
-says 'and a build by cmapsim-cc'
+says 'and build with cmapsim-cc'
 ends 0 ./program -runs=20 corpus
 ends 0 ./program -merge=1 merged corpus
 CMAPSIM_FUZZ_PLAN=plan.yaml ends 0 ./program -minimize_crash=1 -runs=20 -exact_artifact_path=least crash -- aborts
@@ -51,7 +51,7 @@ ends 0 ./program damaged
 says 'has a damaged header'
 printf '\x89CMZ\x63\x07\x02\x00\x1a\x9b' >corpus/crash
 ends 2 ./program corpus/crash
-says 'a format that this version of cmapsim does not know'
+says 'an input has an unknown format'
 ends 0 ./program -runs=20 corpus
 
 test_case 'the program writes a first seed'
@@ -105,16 +105,16 @@ WAY=two-defects ends 77 ./target "${listed##* }"
 
 test_case 'a search that has missed code does not pass'
 fuzz 2 program 300 -- needs-database
-says 'no input does better; these connections were refused: /run/database.socket'
+says 'no change of keys avoided the error; these connections were refused: /run/database.socket'
 ends 2 ./program -jobs=1 -runs=100 -- needs-database
 CMAPSIM_FUZZ_PARTIAL=1 fuzz 0 program 100 -- needs-database
-says 'note: the run without faults ends with status 1'
+says 'note: the run without faults exited with status 1'
 CMAPSIM_FUZZ_PARTIAL=yes fuzz 2 program 1
 fuzz 0 program 50 -- needs-database
 fuzz 0 program 1000 -- needs-level
 WAY=reads-none fuzz 2 target -1
 says $'cmapsim: of 10000 inputs...'
-says "the client reads none of \`keys\`"
+says "the client read none of the keys in \`keys\`"
 
 test_case 'objects without instrumentation count, but not data, assembly or archives'
 gcc -fPIC -c -o 'plain code.o' -x c - <<<'int plain(void) { return 0; }' || exit 1
@@ -131,12 +131,12 @@ for objects in joined.o 'triage.o -Wl,--no-as-needed ./libpart.so'; do
   read -ra words <<<"$objects"
   cmapsim-cc -o partial "${words[@]}" -lcmap -Wl,--gc-sections || exit 1
   fuzz 2 partial 100
-  says 'sees the code of plain code.o, which'
+  says 'the code in plain code.o is not instrumented'
 done
 
 test_case 'a crash inside malloc ends the search, and the input is saved'
 ends 77 wait "$corrupting"
-expect 0 'crash: its report has not ended' cat heap.log
+expect 0 'crash: the report did not finish' cat heap.log
 WAY=aborts ends 77 ./target heap-crash-*
 
 finish

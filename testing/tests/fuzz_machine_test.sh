@@ -41,9 +41,9 @@ END
     says 'the client needs write as a real system call'
   done
   tries 0 no-socket
-  (($(grep -c 'cannot watch' <<<"$err") == ${#client[@]} - 1)) || fail "$last" 'expected one note without the watch' "$err"
+  (($(grep -c 'cannot monitor' <<<"$err") == ${#client[@]} - 1)) || fail "$last" 'expected one note without the watch' "$err"
   tries 2 connects-early
-  says "connects to a service outside of \`run\`"
+  says "tried to connect outside \`run\`"
 done
 
 test_case 'harmless calls are allowed'
@@ -55,14 +55,14 @@ for what in chdir jumps profiled; do tries 0 $what; done
 test_case 'what cannot be simulated is refused'
 for what in starts-early starts-late; do
   tries 2 $what
-  says "has started a thread before \`run\`"
+  says "started a thread before \`run\`"
 done
 tries 2 own-library
-says 'without the shared library libcmap'
+says 'link the program with the shared libcmap'
 compile threads gcc -fsanitize=thread fixtures/fuzz/reaches_out.c -lqb
 # Old versions of this sanitizer fail with much randomisation of addresses.
 client=(setarch -R "$work/threads")
 tries 2 harmless
-says 'ThreadSanitizer does not see'
+says 'ThreadSanitizer is not supported'
 
 finish

@@ -28,29 +28,29 @@ while read -r client defect finding; do
   take_plan
   run 0 --plan="$work/plan.yaml" -- true
 done <<'END'
-once forgets-finalize cmapsim: leak: `run` has returned, and has left open: the connection h1
+once forgets-finalize cmapsim: leak: `run` returned without closing connection h1
 once ignores-dispatch cmapsim: spin:
 select error-means-absent expected: strcmp(g_copy[i], stored) == 0
 select waits-after-signal expected:
-unwoken none `settled` was called, and `run` has not returned
-epoll leaks-timer has left open: descriptor 66 of timerfd_create
-thread keeps-lock cmapsim: deadlock: the client waits for what can never come (task 0: pthread_join; task 1: pthread_mutex_lock
+unwoken none `settled` was called, but `run` did not return
+epoll leaks-timer without closing descriptor 66 (timerfd_create)
+thread keeps-lock cmapsim: deadlock: the client is blocked forever (task 0: pthread_join; task 1: pthread_mutex_lock
 glib ignores-dispatch cmapsim: spin:
 glib retries-at-once cmapsim: spin:
 glib tries-once expected: g_connected
 libqb ignores-dispatch cmapsim: spin:
 libqb ignores-poll-add expected:
-unsettled none A client that is meant to go on needs `settled`
-exits none cmapsim: exit: the client has ended the process with 0
-opens_file none has left open: the file
-opens_stream none has left open: the file
+unsettled none needs a `settled` function to stop it
+exits none cmapsim: exit: the client exited with status 0
+opens_file none (a file)
+opens_stream none (a file)
 glib default-context GMainContext
-leaves_thread none a thread of the client goes on
-leaks_before_locks none has left open: the connection h1
+leaves_thread none a client thread was still running
+leaks_before_locks none without closing connection h1
 END
 test_case 'a deadlock shows each thread'
 expect $aborts deadlock env CLIENT=thread DEFECT=keeps-lock "$work/clients" 0 5000
-in_order 'thread 0 waits in pthread_join for the end of thread 1' 'at plain_loops.c' \
+in_order 'thread 0 waits in pthread_join for thread 1 to exit' 'at plain_loops.c' \
   'thread 1 waits in pthread_mutex_lock for a mutex that' 'at plain_loops.c'
 [[ $out != *cmapsim_fuzz* ]] || fail "$last" "expected no frames of the fuzzer" "$out"
 ends 139 env CLIENT=crashes "$work/clients" 0 0
@@ -59,7 +59,7 @@ test_case 'unusual but right clients have no finding'
 ends 0 env CLIENT=gets_two "$work/clients" 0 0
 ends 0 env CLIENT=takes_locks "$work/clients" 0 0
 ends 0 env CLIENT=closes_stream "$work/clients" 0 1
-says "cmapsim: note: \`run\` has returned without connecting"
+says "cmapsim: note: \`run\` returned without connecting"
 
 test_case 'what is wrong with the target, and what is not simulated, is no finding'
 ends 2 env CLIENT=once DEFECT=wrong-key "$work/clients" 0 0
@@ -93,13 +93,13 @@ ends 0 env CLIENT=select "$work/corpus" "$work/inputs"
 says $'cmapsim: of 2 inputs, 2 connected, 2 reached `settled`, and 1 had a fault injected\ncmapsim: note: no input reached the callback'
 says $'in changed\ncmapsim: no finding'
 ends 0 env CLIENT=reads_other_key "$work/corpus" "$work/inputs"
-says $'lacks, so no input changed them: app.unlisted\n'
-says $'never looked at these of `keys`: app.b, app.c\n'
+says $'they are not in `keys`: app.unlisted\n'
+says $'never used these entries of `keys`: app.b, app.c\n'
 ends 0 env CLIENT=only_tracks "$work/corpus" "$work/inputs"
-says $'no input changed them: other.unlisted\ncmapsim: note: no input reached the callback'
+says $'they are not in `keys`: other.unlisted\ncmapsim: note: no input reached the callback'
 says $'in ignores\ncmapsim: no finding'
 ends 2 env CLIENT=does_nothing "$work/corpus" "$work/inputs"
-says 'no input has connected'
+says 'no input connected'
 ends 2 env CLIENT=does_nothing "$work/corpus" "$work/inputs/fault"
 ends 2 env CLIENT=returns_early "$work/corpus" "$work/inputs"
 says "\`settled\` was never called"

@@ -43,7 +43,7 @@ says 'runtime error: Signed integer overflow'
 CLIENT=leaks_memory fuzz 77 clients 10
 says 'LeakSanitizer'
 CLIENT=exits_by_err fuzz 77 clients 10
-says 'has ended the process with 1;'
+says 'exited with status 1;'
 CLIENT=allocates fuzz 77 clients 10 -malloc_limit_mb=50
 says 'cmapsim: out of memory'
 CLIENT=allocates fuzz 77 clients 10 -- -malloc_limit_mb=50
@@ -58,13 +58,13 @@ CLIENT=does_nothing fuzz 2 clients -1
 says 'cmapsim: of 100 inputs, 0 connected'
 CLIENT=does_nothing fuzz 0 clients 50
 CLIENT=does_nothing fuzz 2 clients 1 "$work/grows"
-says 'no input has connected'
+says 'no input connected'
 # This input makes the first connect(2) fail, but the empty input connects.
 printf '\x1b\x00\x00\x00\x00' >"$work/refused"
 CLIENT=returns_early fuzz 0 clients 1 "$work/refused"
 compile guarded clang -fsanitize=fuzzer -x c <(echo 'int LLVMFuzzerTestOneInput(void) { return 0; }') -x none
 fuzz 2 guarded 300
-says 'expected that the target calls cmapsim_fuzz'
+says 'the target never called cmapsim_fuzz'
 mkdir "$work"/{many,merged}
 for number in {1..120}; do echo "$number" >"$work/many/$number"; done
 CLIENT=does_nothing ends 0 "$work/clients" -merge=1 "$work"/{merged,many}

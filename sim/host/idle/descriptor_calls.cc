@@ -32,7 +32,7 @@ int DuplicateTo(VirtualHost& host, int fd, int to, int flags) {
 // A read or write that may wait is counted and subject to faults, like the interposed function.
 template <typename Body>
 long RunAsCountedCall(LibcCall id, int fd, Body body) {
-  RequireRun(*g_host, "a pipe or a device that may block");
+  RequireRun(*g_host, "blocking I/O on a pipe or a device outside `run`");
   const HarnessScope harness;
   const int64_t result = OnFile(id, fd, body);
   return result < 0 ? -errno : result;
@@ -129,7 +129,7 @@ int TakeFileLock(VirtualHost& host, PlainFile& file, const FileLock& wanted, boo
   // flock(2) gives up the file's old lock before it waits for the new one.
   if (!is_free() && wanted.is_flock) locks.Set({wanted.inode, &file, true, F_UNLCK});
   if (!is_free() && !waits) return -EAGAIN;
-  if (!is_free()) RequireRun(host, "a wait for a lock");
+  if (!is_free()) RequireRun(host, "a wait for a file lock outside `run`");
   file.Hold();
   const bool has_it =
       is_free() || host.waits().Until(kForever, is_free, wanted.is_flock ? "flock" : "fcntl",
@@ -219,7 +219,8 @@ int Allocate(VirtualHost& host, PlainFile& file, long mode, off_t at, off_t size
   if (at < 0 || size <= 0) return -EINVAL;
   if (!file.MayWrite()) return -EBADF;
   if (!S_ISREG(status.st_mode)) return S_ISFIFO(status.st_mode) ? -ESPIPE : -ENODEV;
-  if (mode != 0) return mode == FALLOC_FL_KEEP_SIZE ? 0 : host.NeedWorld("this mode of fallocate");
+  if (mode != 0)
+    return mode == FALLOC_FL_KEEP_SIZE ? 0 : host.NeedWorld("fallocate with this mode");
   if (size > FileLock::kEnd - at) return -EFBIG;
   return file.Resize(std::max(status.st_size, at + size));
 }

@@ -190,7 +190,8 @@ PathEntry FileTree::Child(const PathEntry& directory, std::string_view name) {
 PathEntry FileTree::FollowDescriptor(PathEntry link) {
   if (const PathEntry* const entry = EntryOfDescriptor(host_, link.descriptor)) return *entry;
   StatDescriptor(host_, link.descriptor, &link.real_status);
-  if (link.Is(S_IFDIR)) host_.NeedWorld("a path from a directory that was open before the run");
+  if (link.Is(S_IFDIR))
+    host_.NeedWorld("a path relative to a directory that was opened before the run");
   return link;
 }
 
@@ -273,7 +274,7 @@ std::string FileTree::TargetOf(const PathEntry& link) {
     return (file.Is(S_IFIFO) ? "pipe:[" : "socket:[") + std::to_string(file.descriptor) + "]";
   std::string path = file.path.empty() ? "/" : file.path;
   if (IdOf(Find(AT_FDCWD, path.c_str(), Links::kKeepLast).status()) != IdOf(file.status()))
-    host_.NeedWorld("the name of an open file that was renamed or has none");
+    host_.NeedWorld("the path of an open file that was renamed or deleted");
   return path;
 }
 
@@ -390,7 +391,8 @@ int FileTree::Create(PathEntry& entry, mode_t mode) {
 
 Inode& FileTree::CopyToMemory(PathEntry& entry) {
   if (Refresh(entry).inode) return *entry.inode;
-  if (entry.descriptor >= 0) host_.NeedWorld("this change of a pipe, a memfd or an inherited file");
+  if (entry.descriptor >= 0)
+    host_.NeedWorld("a change to the attributes of a pipe, a memfd or an inherited file");
   const auto inode = std::make_shared<Inode>(entry.real_status, used_);
   inode->reboots = entry.path == kSysrqTrigger;
   if (entry.Is(S_IFLNK)) inode->link_target = TargetOf(entry);
@@ -467,7 +469,7 @@ int FileTree::Rename(PathEntry& from, PathEntry to) {
   }
   if (!to.is_free && to.Is(S_IFDIR) != is_directory) return is_directory ? -ENOTDIR : -EISDIR;
   if (is_directory && (!from.inode || !from.inode->is_new))
-    host_.NeedWorld("renaming a directory of the machine");
+    host_.NeedWorld("a rename of a real directory");
   // Moving a directory changes its entry "..".
   if (is_directory && from.directory != to.directory && Check(from, W_OK) != 0) return -EACCES;
   if (const int error = to.is_free ? 0 : Remove(to, is_directory)) return error;

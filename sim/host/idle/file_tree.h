@@ -30,7 +30,7 @@ enum class Links : uint8_t { kFollow, kKeepLast };
 enum class PathEnd : uint8_t { kName, kSlash, kDot, kDotDot };
 
 inline constexpr std::string_view kChangeOfLargeMapping =
-    "a change of a file of more than 1 MiB that it has mapped through a read-only descriptor";
+    "a change to a file of more than 1 MiB that is mapped through a read-only descriptor";
 
 // What a path names.
 struct PathEntry {

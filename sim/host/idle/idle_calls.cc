@@ -116,7 +116,7 @@ void RequireRun(VirtualHost& host, std::string_view what) {
 
 // To the program, a reboot is the same as being killed.
 void EndByReboot(VirtualHost& host) {
-  RequireRun(host, "a reboot");
+  RequireRun(host, "a reboot outside `run`");
   host.pretended().Note(Pretence::kReboot);
   host.End(EndingKind::kCrash, "SIGKILL");
 }

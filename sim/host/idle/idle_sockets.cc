@@ -121,7 +121,7 @@ int ResultOfSendingTo(VirtualHost& host, ServiceSocket& socket, const sockaddr* 
                       socklen_t size) {
   if (const int error = CheckAddress(socket, address, size)) return error;
   const std::string bytes = BytesOf(address, size);
-  if (WouldReachOwnSocket(host, socket, bytes)) host.NeedWorld("connect to its own socket");
+  if (WouldReachOwnSocket(host, socket, bytes)) host.NeedWorld("a connection to its own socket");
   if (socket.domain != AF_UNIX && !NeedsConnection(socket)) return 0;
   host.pretended().Note(Pretence::kRefusedConnection);
   const std::string path = PathIn(bytes, socket.domain);

@@ -57,7 +57,7 @@ int MemoryFile::Resize(off_t size) { return host_.files().Truncate(*inode_, size
 
 ssize_t MemoryFile::Map(void* address, size_t size, int protection, int how, off_t at) {
   const int memfd = inode_->MoveToMemfd();
-  if (memfd == -ENOSPC) host_.NeedWorld("a mapping of more than 64 MiB of changed files");
+  if (memfd == -ENOSPC) host_.NeedWorld("mappings of more than 64 MiB of modified files");
   if (memfd < 0) host_.LackResource("a memfd for a mapped file", -memfd);
   // Open the memfd with this file's access mode, which Linux checks in mmap(2) and mprotect(2).
   const int access = flags & O_ACCMODE;
@@ -78,7 +78,8 @@ int MemoryFile::Control(unsigned request, void* argument) {
 }
 
 off_t ListedDirectory::Seek(off_t by, int whence) {
-  if (whence != SEEK_SET && whence != SEEK_CUR) host_.NeedWorld("this lseek in a directory");
+  if (whence != SEEK_SET && whence != SEEK_CUR)
+    host_.NeedWorld("lseek in a directory with this whence value");
   if (whence == SEEK_CUR) by += static_cast<off_t>(next_);
   if (by < 0) return -EINVAL;
   next_ = static_cast<size_t>(by);
@@ -111,13 +112,13 @@ MachineFile::MachineFile(VirtualHost& host, int real, bool is_own)
     : PlainFile(host, Real().fcntl(real, F_GETFL)),
       real_(Real().fcntl(real, F_DUPFD_CLOEXEC, Descriptors::kFirst)),
       is_own_(is_own) {
-  if (real_ < 0) host.LackResource("a copy of a descriptor", errno);
+  if (real_ < 0) host.LackResource("a duplicate descriptor", errno);
 }
 
 MachineFile::~MachineFile() { Real().close(real_); }
 
 int MachineFile::WritableFd() const {
-  return is_own_ ? real_ : host_.NeedWorld("a change of a file that was open before the run");
+  return is_own_ ? real_ : host_.NeedWorld("a change to a file that was opened before the run");
 }
 
 int MachineFile::Stat(struct stat* out) { return Real().fstat(real_, out) == 0 ? 0 : -errno; }

@@ -1,34 +1,30 @@
 #include "sim/host/idle/pretended.h"
 
-#include <string_view>
-
 namespace cmapsim {
 inline namespace host {
 namespace {
 
-// Neighbours with the same heading share it. A heading without a noun has no count.
+// An entry without a plural is printed without a count.
 struct PretenceWords {
-  std::string_view heading;
-  const char* one = nullptr;
+  const char* one;
   const char* several = nullptr;
 };
-
 constexpr PretenceWords kPretenceWords[] = {
-    {"in memory", "file", "files"},
-    {"in memory", "directory", "directories"},
-    {"given", "file", "files"},
-    {"silent", "socket", "sockets"},
-    {"silent", "device", "devices"},
-    {"refused", "connection", "connections"},
-    {"refused", "command", "commands"},
-    {"without effect", "change of mounts", "changes of mounts"},
-    {"without effect", "change of priority", "changes of priority"},
-    {"continued as the child"},
-    {"continued as the parent"},
-    {"ran as root"},
-    {"had its node's host name"},
-    {"registered a quorum device"},
-    {"ended at a reboot"},
+    {"file in memory", "files in memory"},
+    {"directory in memory", "directories in memory"},
+    {"file from CMAPSIM_FUZZ_FILES", "files from CMAPSIM_FUZZ_FILES"},
+    {"idle socket", "idle sockets"},
+    {"idle device", "idle devices"},
+    {"refused connection", "refused connections"},
+    {"failed command", "failed commands"},
+    {"mount operation", "mount operations"},
+    {"priority change", "priority changes"},
+    {"a fork (continued as the child)"},
+    {"a fork (continued as the parent)"},
+    {"running as root"},
+    {"the node's host name"},
+    {"a quorum device"},
+    {"a reboot"},
 };
 static_assert(std::size(kPretenceWords) == kPretences);
 
@@ -41,19 +37,19 @@ void Pretended::Include(const Pretended& other) {
 }
 
 void Pretended::Print(FILE* out) const {
-  std::string_view last;
+  bool is_first = true;
   for (size_t i = 0; i < kPretences; ++i) {
     if (counts_[i] == 0) continue;
-    const auto& [heading, one, several] = kPretenceWords[i];
-    if (heading != last)
-      std::fprintf(out, "%s%s", last.empty() ? "cmapsim: pretended: " : "; ", heading.data());
-    if (one != nullptr) {
-      std::fprintf(out, "%s %u %s", heading == last ? "," : ":", counts_[i],
-                   counts_[i] == 1 ? one : several);
+    const auto& [one, several] = kPretenceWords[i];
+    std::fputs(is_first ? "cmapsim: simulated: " : ", ", out);
+    is_first = false;
+    if (several == nullptr) {
+      std::fputs(one, out);
+    } else {
+      std::fprintf(out, "%u %s", counts_[i], counts_[i] == 1 ? one : several);
     }
-    last = heading;
   }
-  if (!last.empty()) std::fputs("\n", out);
+  if (!is_first) std::fputs("\n", out);
 }
 
 }  // namespace host

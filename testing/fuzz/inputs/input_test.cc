@@ -77,7 +77,7 @@ TEST(Input, EachOfTenThousandKeysCanBeChanged) {
 TEST(Input, APastedKeyGetsItsRightForm) {
   const char* const keys[] = {"app.a=string:\"b (u8) = 1\"", "pool.size (u32) = 5", nullptr};
   EXPECT_EQ(TargetWith({.keys = keys}).error(),
-            "keys[1], 'pool.size (u32) = 5', is a line of corosync-cmapctl; expected "
+            "keys[1], 'pool.size (u32) = 5', is in corosync-cmapctl's format; expected "
             "pool.size=uint32:5");
 }
 
@@ -161,11 +161,11 @@ TEST(Input, StoredOnesKeepTheirMeaning) {
 TEST(FuzzTarget, AWrongKeyIsNamedWithItsPlaceAndTheRightForm) {
   const std::pair<const char*, const char*> kCases[] = {
       {"app.b", "keys[1], 'app.b', has no =; expected NAME=VALUE, such as app.a=uint32:1"},
-      {"app.b =uint8:1", "has no key's name before its =; expected 3 to 255 letters"},
+      {"app.b =uint8:1", "has an invalid key name; expected 3 to 255 letters"},
       {"app.b=uint8:256", "has a value that does not fit its type; expected a whole number from 0"},
       {"app.b=1", "has a value that "},
-      {"app.b=uint32!00", "has a value that corosync refuses"},
-      {"app.a=uint8:1", "has the name of keys[0]; expected each key once"},
+      {"app.b=uint32!00", "has a value that corosync rejects"},
+      {"app.a=uint8:1", "is a duplicate of keys[0]"},
   };
   for (const auto& [entry, said] : kCases) {
     const char* const keys[] = {"app.a=uint32:1", entry, nullptr};

@@ -29,7 +29,7 @@ char* ReserveZeroPages(size_t size, int sharing) {
   void* const memory = Real().mmap(nullptr, size, PROT_READ | PROT_WRITE,
                                    sharing | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (memory == MAP_FAILED)
-    Refuse("there is no address space left; expected " + std::to_string(size >> 20) + " MiB more");
+    Refuse("out of address space: cannot reserve " + std::to_string(size >> 20) + " MiB");
   return static_cast<char*>(memory);
 }
 

@@ -30,7 +30,7 @@ void AddStoredFiles(std::vector<char*>& words) {
   const StoredInputs& stored = TheStoredInputs();
   if (!stored.problem().empty()) Refuse(stored.problem());
   if (stored.files().empty() && (words.size() < 2 || words[1] != std::string_view("-")))
-    Refuse("there is no input; expected files, directories of files, or a start by afl-fuzz");
+    Refuse("no input files; pass files or directories, or run the program under afl-fuzz");
   for (const std::string& path : stored.files())
     words.push_back(NeverFreedCopyOf(path.starts_with('/') ? path : "./" + path));
 }
@@ -50,7 +50,7 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
           NeverFreedCopyOf("-max_len=" + std::to_string(std::max(longest, kUsualInput))));
     if (const size_t most = TheEngine().most_bytes;
         most > 0 && most < longest && !IsStartedByEngine())
-      Say("note: -max_len cuts stored inputs, of which the longest has " + Count(longest, "byte"));
+      Say("note: -max_len truncates stored inputs; the longest has " + Count(longest, "byte"));
   }
   const bool lists_files = TheEngine().afl_counters != nullptr && !TheEngine().is_under_afl;
   // afl-fuzz passes each input in shared memory, also if its command has @@ for a file.
@@ -60,12 +60,12 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
     if (has_main && TheEngine().is_libfuzzer && text.starts_with('-') &&
         (text.starts_with("--") || text.find('=') == text.npos)) {
       Refuse(std::string(text) +
-             " is no option of libFuzzer; expected the program's own arguments behind --, as in: " +
+             " is not a libFuzzer option; put the program's own arguments after --, as in: " +
              words[0] + " -max_total_time=60 -- " + word);
     }
     if (lists_files && text.starts_with('-') && text.find('=') != text.npos) {
       Say("note: a build for AFL++ ignores " + std::string(text) +
-          ", and only runs the stored inputs; search with afl-fuzz");
+          ", and only replays stored inputs; use afl-fuzz to search");
       continue;
     }
     if (!omits_files || text.starts_with('-')) command.of_engine.push_back(word);

@@ -145,11 +145,11 @@ std::vector<LoadedFile> FreshProcess::NewlyLoadedFiles() const {
 void FreshProcess::CheckNewlyLoadedFiles() {
   for (const LoadedFile& file : NewlyLoadedFiles()) {
     ++files_;
-    const std::string problem = "an input has loaded " + std::string(file.path()) +
-                                " with dlopen, and cmapsim cannot restore its variables";
+    const std::string problem = "the program loaded " + std::string(file.path()) +
+                                " with dlopen during an input, and cmapsim cannot reset that "
+                                "library's variables between inputs";
     if (MustBeRestored(file))
-      Refuse(problem +
-             "; expected that library on the linker's command line, behind -Wl,--no-as-needed");
+      Refuse(problem + "; add the library to the program's link line, after -Wl,--no-as-needed");
     Say("note: " + problem);
     dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD | RTLD_NODELETE);
     std::ranges::copy(file.Data(), std::back_inserter(unrestored_));

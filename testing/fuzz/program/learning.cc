@@ -146,7 +146,7 @@ void ResetLessons(FuzzTarget& target) {
 
 void CopyLearntKeysTo(FuzzTarget& target) {
   if (g_lessons->count > kMostGivenKeys)
-    Refuse("the program looks at more than 10,000 keys; expected at most so many");
+    Refuse("the program uses more than 10,000 keys, which is the fuzzer's limit");
   target.keys.clear();
   for (const auto& [name, type, word] : std::span(g_lessons->keys).first(g_lessons->count))
     target.keys.push_back(

@@ -120,9 +120,9 @@ extern "C" void* __wrap_dlopen(const char* path, int flags) {
     module.opens = 0;
   } else if (module.opens == 0) {
     if (module.has_blocks) {
-      Refuse("the program loads " + std::string(path) +
-             " again after dlclose, and cmapsim cannot run its constructors again; expected a "
-             "module that stays loaded, or whose constructors allocate nothing");
+      Refuse("the program loaded " + std::string(path) +
+             " again after dlclose, and cmapsim cannot run its constructors again; keep the module "
+             "loaded, or do not allocate memory in its constructors");
     }
     module.fresh.Restore();
   }

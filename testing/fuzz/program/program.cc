@@ -56,9 +56,8 @@ void RequireExports(bool is_fuzzer) {
   const auto require = [&](const char* name, const void* found) {
     if (executable.Contains(found)) return;
     Refuse("the program does not export " + std::string(name) +
-           ", so cmapsim cannot run it; expected a link with the static runtime of "
-           "AddressSanitizer, and without a linker script or an option that hides symbols or gives "
-           "them versions");
+           ", so cmapsim cannot run it; link it with AddressSanitizer's static runtime, and remove "
+           "any linker script or option that hides or versions symbols");
   };
   const char* const hooks = "__sanitizer_install_malloc_and_free_hooks";
   require(hooks, dlsym(RTLD_DEFAULT, hooks));
@@ -76,8 +75,10 @@ Plan ReadFirstKeys() {
   const char* const path = std::getenv("CMAPSIM_FUZZ_PLAN");
   if (path == nullptr || *path == '\0') return {};
   if (g_program->target != nullptr)
-    Refuse("CMAPSIM_FUZZ_PLAN is for programs; expected a fuzz target's keys in its field `keys`");
-  const auto text = IsFile(path, R_OK) ? ReadWhole(path) : Error("is no file that can be read");
+    Refuse(
+        "CMAPSIM_FUZZ_PLAN does not apply to a fuzz target; list the initial keys in the target's "
+        "`keys` field");
+  const auto text = IsFile(path, R_OK) ? ReadWhole(path) : Error("not a readable file");
   if (!text)
     Refuse("CMAPSIM_FUZZ_PLAN: " + std::string(path) + ": " + text.error() +
            "; expected a plan with `keys` or `added_keys`");
@@ -90,10 +91,10 @@ Plan ReadFirstKeys() {
   first.removed_keys = given->removed_keys;
   first.corosync = given->corosync;
   for (const std::string& name : cmap::IdleRemovals(first))
-    Say("note: " + name + " in `removed_keys` had no effect: a fresh corosync has no such key");
+    Say("note: " + name + " in `removed_keys` had no effect: corosync has no such key by default");
   if (first != *given)
-    Say("note: CMAPSIM_FUZZ_PLAN gives only the first keys and corosync's version; inputs choose "
-        "the rest of a plan");
+    Say("note: the fuzzer uses only the initial keys and the corosync version from "
+        "CMAPSIM_FUZZ_PLAN, and ignores the rest of the plan");
   return first;
 }
 

@@ -242,7 +242,8 @@ void ProgramClient::ProbeLeaks(RunningInput& input) {
   if (!leaks_->NeedsAnotherRound(host)) {
     if (const std::string finding = leaks_->Finding(); !finding.empty()) {
       input.later_steps().clear();
-      input.RecordFactOutsidePlan("a leak shows only in the fuzzer, which repeats the steps");
+      input.RecordFactOutsidePlan(
+          "the fuzzer repeated these steps to detect the leak, so `cmapsim run` may not report it");
       input.Fail(finding, Stacks::kNone, {.frames = leaks_->Origin()});
     }
     Kill(input);

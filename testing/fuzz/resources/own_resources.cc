@@ -18,14 +18,14 @@ namespace {
 // The client's own files are simulated, so this limit has hit the fuzzer, often at a memfd.
 void RefuseFileSizeLimit(int /*signal*/, siginfo_t* /*info*/, void* /*context*/) {
   Refuse(
-      "the fuzzer has reached the file size limit, which also applies to its shared memory; "
-      "expected `ulimit -f unlimited`");
+      "the fuzzer reached the file size limit, which also applies to its shared memory; raise the "
+      "limit with `ulimit -f unlimited`");
 }
 
-void RequireWritable(const std::string& path, std::string_view purpose) {
+void RequireWritable(const std::string& path, std::string_view advice) {
   if (access(path.c_str(), W_OK) == 0) return;
-  Refuse("libFuzzer cannot write to " + path + " (" + std::strerror(errno) + "); expected " +
-         std::string(purpose));
+  Refuse("libFuzzer cannot write to " + path + " (" + std::strerror(errno) + "); " +
+         std::string(advice));
 }
 
 }  // namespace
@@ -39,17 +39,17 @@ void GuardOwnResources() {
   for (int64_t job = 0; job < TheEngine().jobs; ++job) {
     const std::string log = "fuzz-" + std::to_string(job) + ".log";
     RequireWritable(access(log.c_str(), F_OK) == 0 ? log : ".",
-                    "a writable working directory for the logs of -jobs");
+                    "-jobs needs a writable working directory for its logs");
   }
   if (TheEngine().has_temporary_files) {
     const char* const chosen = std::getenv("TMPDIR");
-    RequireWritable(chosen != nullptr ? chosen : "/tmp", "a writable directory in TMPDIR");
+    RequireWritable(chosen != nullptr ? chosen : "/tmp", "set TMPDIR to a writable directory");
   }
 }
 
 void RefuseForResource(std::string_view resource, int error) {
-  Refuse("the machine denies cmapsim " + std::string(resource) + " (" + std::strerror(error) +
-         "); expected higher limits, which `ulimit -a` shows");
+  Refuse("cannot get " + std::string(resource) + " (" + std::strerror(error) +
+         "); check the resource limits with `ulimit -a`");
 }
 
 }  // namespace fuzz

@@ -93,7 +93,8 @@ void RestartSearch(ProcessImage& image) {
     if (std::ranges::count(image.descriptors, fd) == 0) fcntl(fd, F_SETFD, FD_CLOEXEC);
   }
   const int memfd = memfd_create("cmapsim-restart", 0);
-  if (memfd < 0 || !WriteAll(memfd, state)) RefuseForResource("a memfd for a restart", errno);
+  if (memfd < 0 || !WriteAll(memfd, state))
+    RefuseForResource("a memfd to restart the fuzzer", errno);
   image.variables.emplace_back(kResumedVariable).append("=").append(std::to_string(memfd));
 
   RestoreStandardError();
@@ -102,7 +103,7 @@ void RestartSearch(ProcessImage& image) {
   constexpr itimerval kOff = {};
   setitimer(ITIMER_REAL, &kOff, nullptr);
   execve("/proc/self/exe", PointersTo(image.arguments).data(), PointersTo(image.variables).data());
-  RefuseForResource("a restart", errno);
+  RefuseForResource("the resources to restart the fuzzer", errno);
 }
 
 }  // namespace
@@ -156,7 +157,7 @@ void RestartIfMemoryIsShort(uint64_t threads) {
   const size_t repeated = TheStoredInputs().files().size() + image.corpus.size();
   if (std::cmp_greater(image.inputs, 2 * repeated)) return RestartSearch(image);
   if (grown_kib > free_kib / 8 * 7)
-    Refuse("the sanitizer's own memory nearly reaches -rss_limit_mb; expected a higher limit");
+    Refuse("the sanitizer's own memory use is close to -rss_limit_mb; raise that limit");
 }
 
 size_t MutateAcrossRestarts(std::span<uint8_t> buffer, size_t size,

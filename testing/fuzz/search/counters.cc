@@ -120,8 +120,8 @@ void ReportLibrariesWithoutCounters() {
   for (const LoadedFile& file : LoadedFile::All()) {
     if (!file.HasImportWithPrefix("cmap_") || HasCounters(file)) continue;
     Say("note: " + std::string(file.path()) +
-        " calls libcmap and has no coverage counters, so the search is blind to its code; build it "
-        "with cmapsim-cc");
+        " calls libcmap but has no coverage instrumentation, so the fuzzer gets no feedback from "
+        "it; build it with cmapsim-cc");
   }
 }
 

@@ -53,7 +53,7 @@ void MapEvidence(int inherited) {
   void* const memory = mmap(nullptr, sizeof(Evidence), PROT_READ | PROT_WRITE, MAP_SHARED,
                             inherited >= 0 ? inherited : OpenEvidence(), 0);
   if (memory == MAP_FAILED)
-    Refuse("cmapsim cannot make a memfd; expected a limit of more than 64 open files");
+    Refuse("cannot create a memfd; check that the limit on open files (`ulimit -n`) is above 64");
   g_evidence = inherited >= 0 ? static_cast<Evidence*>(memory) : new (memory) Evidence;
   OnRefusal([](std::string_view problem) {
     g_evidence->RecordFirstRefusal(problem);

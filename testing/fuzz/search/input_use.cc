@@ -38,33 +38,34 @@ void RefuseUnlessGiven(uint8_t needed, const std::string& input) {
   constexpr std::pair<uint8_t, std::string_view> kNames[] = {
       {kGivenPlan, "a plan in CMAPSIM_FUZZ_PLAN"},
       {kGivenFiles, "files in CMAPSIM_FUZZ_FILES"},
-      {kGivenArguments, "the program's arguments behind --"}};
+      {kGivenArguments, "program arguments after --"}};
   std::string missing;
   for (const auto& [bit, name] : kNames) {
     if ((needed & ~g_given & bit) != 0) AddListed(missing, name, ", and ");
   }
   if (missing.empty()) return;
   Refuse(input + " was found with " + missing +
-         ", which this replay does not have; expected the same as in that search" +
-         (SharesEvidence() ? "" : ", and a build by cmapsim-cc"));
+         ", which this replay does not have; use the same settings as in the search" +
+         (SharesEvidence() ? "" : ", and build with cmapsim-cc"));
 }
 
 void NoteHeaderOfReplay(const ParsedInput& input) {
   static bool has_noted_damage = false;
   static bool has_noted_faults = false;
   if (input.state == HeaderState::kOfLaterVersion) {
-    Refuse("an input has a format that this version of cmapsim does not know; expected format " +
-           std::to_string(static_cast<int>(kNewestFormat)) + " or earlier, so update cmapsim");
+    Refuse("an input has an unknown format (this version supports formats 1 to " +
+           std::to_string(static_cast<int>(kNewestFormat)) + "); upgrade cmapsim");
   }
   // Only a program of cmapsim-cc has checked its stored inputs already.
   RefuseUnlessGiven(input.header.given, "an input");
   if (input.state == HeaderState::kDamaged && !std::exchange(has_noted_damage, true))
-    Say("note: an input has a damaged header, so it does not record its faults, plan or arguments");
+    Say("note: an input has a damaged header, so the kinds of faults, the plan and the arguments "
+        "of its search are unknown");
   const unsigned chosen = TheInputUse().header.faults;
   if (chosen != kAllFaultKinds && input.header.faults != chosen &&
       !std::exchange(has_noted_faults, true))
-    Say("note: a replay injects the kinds of faults in an input's header, and not those of "
-        "CMAPSIM_FUZZ_FAULTS");
+    Say("note: a replay ignores CMAPSIM_FUZZ_FAULTS, and injects the kinds of faults that are "
+        "recorded in the input's header");
 }
 
 }  // namespace
@@ -90,12 +91,12 @@ void WriteSeedIfRequested() {
   if (path.empty()) return;
   const Engine& engine = TheEngine();
   if (engine.is_under_afl || engine.has_end || engine.starts_searches || !engine.paths.empty())
-    Refuse("CMAPSIM_FUZZ_WRITE_SEED only writes a file; expected a search or a replay without it");
+    Refuse("CMAPSIM_FUZZ_WRITE_SEED only writes a seed file; unset it to run a search or a replay");
   // The action chooses the default settings, and gives AFL++ bytes to mutate.
   std::ofstream file(path, std::ios::binary);
   if (!(file << FormatHeader(TheInputUse().header) << '\x1f' << '\0' << std::flush))
-    Refuse("CMAPSIM_FUZZ_WRITE_SEED: " + path + ": cannot be written; expected the path of a file");
-  Say("wrote a first input to " + path);
+    Refuse("CMAPSIM_FUZZ_WRITE_SEED: cannot write to " + path);
+  Say("wrote a seed input to " + path);
   _exit(0);
 }
 

@@ -82,24 +82,27 @@ std::vector<std::string> SignsOfMissedCode() {
   std::vector<std::string> signs;
   if (!all.failed_start.view().empty() && !all.has_input_without_error) {
     const std::string peers(all.refused_peers.view());
-    signs.push_back("the run without faults ends " + std::string(all.failed_start.view()) +
-                    ", and no input does better; " +
+    signs.push_back("the run without faults " + std::string(all.failed_start.view()) +
+                    ", and no change of keys avoided the error; " +
                     (peers.empty() ? "check the program's arguments, keys and files"
                                    : "these connections were refused: " + peers));
   }
   if (all.awaiting_child > 0) {
     signs.push_back("in " + std::to_string(all.awaiting_child) +
-                    " of the inputs the program waits for a child, which runs no code here");
+                    " of the inputs, the program waited for a child process, but the fuzzer does "
+                    "not run child processes");
   }
   if (all.has_calls_on_both_sides)
-    signs.emplace_back("both sides of a fork call libcmap, and only one of them is tested");
+    signs.emplace_back("both sides of a fork call libcmap, but the fuzzer runs only one of them");
   if (all.has_unread_keys && !all.has_read_given_key)
-    signs.emplace_back("the client reads none of `keys`, so no change of a value reaches it");
+    signs.emplace_back(
+        "the client read none of the keys in `keys`, so fuzzing their values had no effect");
   static const auto& objects = *new std::vector<std::string>(
       SharesEvidence() ? FindUninstrumentedObjects() : std::vector<std::string>());
   if (!objects.empty()) {
-    signs.push_back("neither the fuzzer nor the sanitizer sees the code of " + Few(objects, 8) +
-                    ", which another compiler has built; rebuild all objects with cmapsim-cc");
+    signs.push_back("the code in " + Few(objects, 8) +
+                    " is not instrumented, because another compiler built it; rebuild all objects "
+                    "with cmapsim-cc");
   }
   return signs;
 }

@@ -23,12 +23,12 @@ bool RunEnding::HasSameCauseAndCalls(const RunEnding& other) const {
 std::string RunEnding::Text() const {
   std::array<char, 32> when;
   std::snprintf(when.data(), when.size(), " after %.3f s", static_cast<double>(at_ns) / kSecond);
-  std::string text = kind == Kind::kExit     ? "with status "
-                     : kind == Kind::kSignal ? "by "
-                                             : "with a finding";
+  std::string text = kind == Kind::kExit     ? "exited with status "
+                     : kind == Kind::kSignal ? "was terminated by "
+                                             : "had a finding";
   text.append(detail.view()).append(when.data());
   if (tested.was_stopped) text += ", when cmapsim stopped it";
-  if (!tested.has_connected) text += ", without having connected";
+  if (!tested.has_connected) text += ", without ever connecting";
   return text;
 }
 

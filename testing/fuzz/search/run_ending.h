@@ -31,7 +31,7 @@ struct RunEnding {
   // Whether the other run has also made the same calls of libcmap. Their order and number may
   // differ, as with timers that depend on drand48(3).
   [[nodiscard]] bool HasSameCauseAndCalls(const RunEnding& other) const;
-  // "with status 3 after 0.002 s"
+  // "exited with status 3 after 0.002 s"
   [[nodiscard]] std::string Text() const;
 
   Kind kind = Kind::kUnknown;

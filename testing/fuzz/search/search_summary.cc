@@ -68,7 +68,7 @@ void SearchSummary::RecordUnlistedKey(std::string_view key) {
 void SearchSummary::SetEmptyInput(const RunEnding& ending) {
   empty_input_ = ending;
   if (ending.kind == RunEnding::Kind::kUnknown) return;
-  empty_input_lines_ = "cmapsim: the run without faults ended " + ending.Text();
+  empty_input_lines_ = "cmapsim: the run without faults " + ending.Text();
   empty_input_lines_.append(ending.output.view().empty() ? "\n" : "; its last output was:\n")
       .append(ending.output.view());
 }
@@ -91,16 +91,18 @@ void SearchSummary::Print() const {
   if (is_main_) {
     if (all.connected > 0 && listed_.empty())
       std::fputs(
-          "cmapsim: note: without faults the program reads no key, so inputs change none for it\n",
+          "cmapsim: note: no keys were selected for fuzzing, because the program reads none in a "
+          "run without faults\n",
           stderr);
-    PrintKeys("inputs choose among these keys, which cmapsim has learnt", listed_);
+    PrintKeys("keys selected for fuzzing", listed_);
     return PrintKeys(
-        "the program also read these keys; inputs change them if the plan of CMAPSIM_FUZZ_PLAN "
-        "adds them",
+        "the program also read these keys (to fuzz them, list them in `added_keys` of "
+        "CMAPSIM_FUZZ_PLAN)",
         unlisted_);
   }
-  PrintKeys("the client read keys that `keys` lacks, so no input changed them", unlisted_);
-  PrintKeys("the client never looked at these of `keys`", unseen_);
+  PrintKeys("the client read these keys, which were not fuzzed because they are not in `keys`",
+            unlisted_);
+  PrintKeys("the client never used these entries of `keys`", unseen_);
 }
 
 }  // namespace fuzz

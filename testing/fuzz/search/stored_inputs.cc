@@ -16,7 +16,8 @@ StoredInputs::StoredInputs(const std::vector<std::string>& paths) {
   const auto is_file = [](const std::string& path) { return IsFile(path); };
   if (problem_.empty() && TheEngine().has_files && TheEngine().is_libfuzzer &&
       !std::ranges::all_of(paths, is_file))
-    problem_ = "libFuzzer has got files and directories; expected only the one or the other";
+    problem_ =
+        "libFuzzer cannot take both files and directories; pass only files or only directories";
 }
 
 void StoredInputs::Add(const std::string& path) {
@@ -43,10 +44,10 @@ void StoredInputs::Add(const std::string& path) {
       why = bytes.error();
     }
   } else if (!error) {
-    why = "is no regular file";
+    why = "not a regular file";
   }
   if (problem_.empty() && !why.empty())
-    problem_ = path + ": " + why + "; expected an input, or a directory of inputs";
+    problem_ = path + ": " + why + "; expected an input file or a directory of inputs";
 }
 
 bool StoredInputs::Contains(std::string_view bytes) const {

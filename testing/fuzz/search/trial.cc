@@ -58,7 +58,7 @@ Trial RunTrial(const std::function<void()>& run) {
   g_trial = new (ReserveZeroPages(sizeof(TrialResult), MAP_SHARED)) TrialResult;
   const int log = memfd_create("cmapsim-trial", 0);
   const pid_t child = log < 0 ? -1 : fork();
-  if (child < 0) Refuse("the machine has no process left in which to learn the program's keys");
+  if (child < 0) Refuse("cannot start a child process to detect which keys the program uses");
   if (child == 0) RunAsTrial(run, log);
   while (waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
   lseek(log, 0, SEEK_SET);

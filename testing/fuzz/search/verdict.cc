@@ -33,12 +33,13 @@ constinit bool g_has_empty_connected = false;
 constinit std::optional<RunEnding> g_other_ending;  // of the empty input
 
 std::string WhyNotConnected() {
-  return std::string("nothing was tested, because no input has connected to the service; ") +
+  return std::string("nothing was tested, because no input connected to corosync; ") +
          (SearchSummary::Get().is_main()
-              ? "expected arguments behind -- with which the program calls cmap_initialize. If it "
-                "needs another process that answers, fuzz plain builds of both with " +
+              ? "give the program the arguments (after --) that make it call cmap_initialize. If "
+                "it needs replies from another process, fuzz ordinary builds of both programs "
+                "with " +
                     SuggestedFuzzCommand() + ", where PROGRAM is a script that starts them"
-              : "expected that `run` calls cmap_initialize of the real libcmap, and not of a mock");
+              : "`run` must call the real libcmap's cmap_initialize, not a mock");
 }
 
 // Says which evidence is lacking. Empty if none is.
@@ -48,16 +49,17 @@ std::string MissingEvidence(Moment moment) {
   const InputCounts& counts = summary.counts();
   if (!all.refusal().empty()) return std::string(all.refusal());
   if (g_has_empty_connected && !summary.has_learning_connected()) {
-    return "no key was learnt, because the empty input connects and the learning runs have not; "
-           "expected a program that starts in the same way in a child process";
+    return "cannot detect which keys the program uses, because it connected in the fuzzer's "
+           "process but not in the learning runs; the program must start in the same way in a "
+           "child process";
   }
   if (g_other_ending) {
     const std::string first = summary.empty_input().Text();
     const std::string again = g_other_ending->Text();
-    return "the empty input depends on the inputs before it. At first it ended " + first +
-           ". Later it ended " + (again == first ? "after other calls of libcmap" : again) +
-           ". Expected a program that does not depend on state that lasts from one input to the "
-           "next, such as its limits, its locale or a module that it loads late";
+    return "the program's behaviour depends on earlier inputs. The first run without faults " +
+           first + ". A later one " + (again == first ? "made different libcmap calls" : again) +
+           ". The program must not depend on state that persists between inputs, such as resource "
+           "limits, the locale, or a module that it loads late";
   }
   // A program with a main is judged from its first input on, because its learning runs have already
   // shown what the inputs will do.
@@ -65,23 +67,23 @@ std::string MissingEvidence(Moment moment) {
                       (SharesEvidence() && (moment == Moment::kEnd || summary.is_main()));
   if (!is_due) return {};
   if (all.counts.inputs == 0 && all.findings == 0) {
-    return summary.is_main() ? "nothing was tested, because no input has run"
-                             : "nothing was tested; expected that the target calls cmapsim_fuzz";
+    return summary.is_main() ? "nothing was tested, because no input was run"
+                             : "nothing was tested, because the target never called cmapsim_fuzz";
   }
   if (!all.has_connected) return WhyNotConnected();
   if (SharesEvidence() && !all.has_counters) {
-    return "the search is blind, because no code that has called libcmap has coverage counters; "
-           "expected that cmapsim-cc compiles those sources, and does not only link them";
+    return "the code that calls libcmap has no coverage instrumentation, so the fuzzer gets no "
+           "feedback; use cmapsim-cc to compile that code, not only to link it";
   }
   if (moment != Moment::kEndOfLongSearch) return {};
   if (summary.is_main() && counts.connected < counts.inputs / 100) {
-    return "nearly nothing was tested, because few inputs have connected; expected a program whose "
-           "start does not depend on state that lasts from one input to the next, such as its "
-           "limits";
+    return "almost nothing was tested, because fewer than 1 % of the inputs connected; the "
+           "program's startup must not depend on state that persists between inputs, such as "
+           "resource limits";
   }
   if (!summary.has_settled() || counts.settled > 0) return {};
-  return "`settled` was never called, because `run` returned first in each input; expected that "
-         "`run` waits until `settled` wakes it, or a target without `settled`";
+  return "`settled` was never called, because `run` always returned too early; make `run` wait "
+         "until `settled` wakes it, or remove `settled`";
 }
 
 void PrintSummary() {
@@ -91,13 +93,14 @@ void PrintSummary() {
   PrintUnreachedCallbacks(IsStartedByEngine() ? CallbackNames::kOffsets : CallbackNames::kSource);
   if (all.aborts_after_helper > 0) {
     Say("warning: " + std::to_string(all.aborts_after_helper) +
-        " of the inputs aborted after starting a command or a child, which runs no code here");
+        " of the inputs aborted after starting a command or a child process, which the fuzzer does "
+        "not run");
   }
   if (all.awaiting_child == 0 && all.counts.connected > 0 && all.counts.called_back == 0 &&
       summary.empty_input().tested.was_stopped &&
       all.pretended.count(Pretence::kContinuedAsParent) > 0) {
-    Say("note: no input reached a callback; if the program has one, it may wait for a child, "
-        "which runs no code here");
+    Say("note: no input reached a callback; the program may be waiting for a child process, which "
+        "the fuzzer does not run");
   }
   if (TheEngine().starts_searches) all.distinct_findings.Print();
 }
@@ -108,9 +111,9 @@ std::string WhySearchIsPartial() {
   std::string signs;
   for (const std::string& sign : SignsOfMissedCode()) AddListed(signs, sign, "\n  ");
   if (signs.empty()) return {};
-  return "the search has missed code: " + signs +
-         "\nSet CMAPSIM_FUZZ_PARTIAL=1 to accept a partial search. Code that needs another process "
-         "can be fuzzed in a plain build, with " +
+  return "the search covered only part of the program: " + signs +
+         "\nSet CMAPSIM_FUZZ_PARTIAL=1 to accept a partial search. To test code that needs another "
+         "process, fuzz an ordinary build with " +
          SuggestedFuzzCommand();
 }
 
@@ -220,8 +223,8 @@ void JudgeAtExit(int status) {
   RequireEvidence(MomentOfExit());
   if (all.has_blind_call) {
     Say("note: the code at " + std::string(all.blind_call.view()) +
-        " calls libcmap and has no coverage counters, so the search is blind to it; build its "
-        "object or static library with cmapsim-cc");
+        " calls libcmap but has no coverage instrumentation, so the fuzzer gets no feedback from "
+        "it; build its object file or static library with cmapsim-cc");
   }
   if (status == 0 && (engine.searches || engine.starts_searches)) {
     if (!IsStartedByEngine() && all.counts.inputs >= kInputsOfSearch) RefusePartialSearch();
@@ -230,8 +233,8 @@ void JudgeAtExit(int status) {
   // Refuse these aborts only now, because the rest of the search could still have made a finding.
   if (status == 0 && all.aborts_after_helper > 0 && !IsStartedByEngine()) {
     Refuse(
-        "an abort after `system`, `popen` or `fork` may or may not be a defect; expected a build "
-        "without that call, or fuzz a plain build with " +
+        "the program aborted after `system`, `popen` or `fork`, which may be either a defect or an "
+        "effect of the simulation; build it without that call, or fuzz an ordinary build with " +
         SuggestedFuzzCommand());
   }
 }

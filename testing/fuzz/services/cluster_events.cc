@@ -29,7 +29,8 @@ void RecordEvent(const std::string& text) {
   if (g_recorded_events > kMostEvents) return;
   RunningInput::Current()->RecordFactOutsidePlan(
       "after " + FormatDuration(g_host->Now()) + ", " +
-      (g_recorded_events++ < kMostEvents ? text : "further events of peers followed"));
+      (g_recorded_events++ < kMostEvents ? text
+                                         : "more peer events followed, which are not listed"));
 }
 
 // Nodes -------------------------------------------------------------------------------------------
@@ -129,9 +130,9 @@ void NoteExactCopy() {
   const HarnessScope harness;
   RunningInput& input = *RunningInput::Current();
   if (input.MayInject()) input.NoteInjection();
-  input.RecordFactOutsidePlan("the program has received a message of a peer; " +
+  input.RecordFactOutsidePlan("the program received a message from a peer; set " +
                               SettingWithoutFaultKind(input.target(), CMAPSIM_MESSAGES) +
-                              " searches without such messages");
+                              " to search without such messages");
 }
 
 void NoteForeignMessage() {

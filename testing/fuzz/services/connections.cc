@@ -33,8 +33,8 @@ std::string_view ServiceOf(std::string_view function) {
 // detected. It counts as getsockname, because no input injects a fault into that call.
 cs_error_t ServeAsHostCall(std::string_view function, const auto& body) {
   if (!InClient())
-    RefuseWithStackTrace("the program calls " + std::string(function) +
-                         " outside of `main` or `run`; expected it inside");
+    RefuseWithStackTrace("the program called " + std::string(function) +
+                         " outside `main` and `run`; call it only inside those functions");
   const HostCall call(LibcCall::getsockname);
   const cs_error_t result = body();
   call.host.lines().Line(function)->Word(CsErrorName(result)).End();
@@ -74,7 +74,7 @@ bool IsRefused(std::string_view function) {
   if (g_host->Now() > g_refusals_end_ns) return false;
   --g_refused_requests;
   input.NoteInjection();
-  input.RecordFactOutsidePlan("corosync has refused " + std::string(function) +
+  input.RecordFactOutsidePlan("corosync refused " + std::string(function) +
                               " with CS_ERR_TRY_AGAIN");
   return true;
 }
@@ -94,8 +94,9 @@ bool AwaitEndOfRing(std::string_view function, const ServiceConnection& connecti
       continue;
     }
     if (!IsHeldForDevice(connection)) break;
-    input.RecordFactOutsidePlan("corosync has not served " + std::string(function) +
-                                " while a new ring waited for the quorum device's poll");
+    input.RecordFactOutsidePlan(
+        "corosync did not serve " + std::string(function) +
+        " while a membership change was waiting for the quorum device to poll");
     input.ExtendPlan(TheDevice().usual_end_of_wait_ns());
     if (function == "cpg_mcast_joined") return false;
     g_host->waits().Until(
@@ -192,8 +193,7 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     FollowMembership();
     if (g_connections.empty()) {
       RunningInput::Current()->RecordFactOutsidePlan(
-          "the program has used cfg, CPG or quorum, which `cmapsim run` serves only with "
-          "--corosync");
+          "the program used cfg, CPG or quorum, which `cmapsim run` provides only with --corosync");
     }
     ServiceConnection& connection = g_connections.emplace_back();
     connection.fd = g_host->descriptors().Open(std::make_unique<EventSocket>(connection.socket),

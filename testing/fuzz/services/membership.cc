@@ -89,7 +89,7 @@ void PublishKeysOfVotequorum() {
     if (!held || (held->type == value.type && held->bytes == value.bytes)) continue;
     service.SetByService(kIcmap, key, value.type, value.bytes);
     RunningInput::Current()->RecordFactOutsidePlan(
-        "votequorum has changed its keys, which `cmapsim run` does only with --corosync");
+        "votequorum changed its keys, which happens under `cmapsim run` only with --corosync");
   }
   g_daemon->published = std::move(keys);
 }

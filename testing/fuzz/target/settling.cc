@@ -9,7 +9,7 @@ inline namespace fuzz {
 
 void Settling::Prepare(const FuzzTarget& target) {
   if (target.settled == nullptr || thread_) return;
-  if (!thread_.emplace().Start()) Refuse("the machine has no thread left for `settled`");
+  if (!thread_.emplace().Start()) Refuse("cannot create a thread for `settled`");
   thread_->Prepare(&PrepareThreadForLibraries);
   sem_post(&thread_->turn());
   thread_->AwaitEnd();
@@ -67,15 +67,15 @@ void Settling::Settle(RunningInput& input) const {
 
 std::string_view Settling::Advice(RunningInput& input, EndingKind ending) {
   if (ending == EndingKind::kCrash)
-    return ". Only a handler or SIG_IGN that is set inside `run` counts";
+    return ". A signal handler or SIG_IGN takes effect only if it is set inside `run`";
   if (ending != EndingKind::kDeadlock && ending != EndingKind::kStall) return {};
   if (!input.later_steps().empty()) {
-    return ". The service has died for good, and `run` has not returned. A client that is meant to "
-           "go on needs `settled`";
+    return ". cmapsim killed corosync to end the input, but `run` did not return. A client that "
+           "survives the death of corosync needs a `settled` function to stop it";
   }
   if (!input.tested().has_settled || input.has_returned()) return {};
-  return ". `settled` was called, and `run` has not returned. `settled` has a thread of its own, "
-         "so it must wake the client's loop";
+  return ". `settled` was called, but `run` did not return. `settled` runs in a separate thread, "
+         "so it must wake the client's event loop";
 }
 
 }  // namespace fuzz

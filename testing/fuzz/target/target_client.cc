@@ -65,12 +65,12 @@ void TargetClient::CheckConnection(RunningInput& input) {
     has_connected_ = true;
     if (CountLibcmapCalls() == 0) {
       Refuse(
-          "the client connects without the shared library libcmap, for example with a static one, "
-          "or loads it late; expected a program that is linked only with -lcmap");
+          "the client connected through a libcmap that is linked statically or loaded at run time; "
+          "link the program with the shared libcmap (-lcmap)");
     }
   } else if (input.plan().faults.empty() && !std::exchange(has_connected_, true)) {
-    Say("note: `run` has returned without connecting to the service, so no key or fault of an "
-        "input reaches the client");
+    Say("note: `run` returned without connecting to corosync, so the input's key changes and "
+        "faults had no effect");
   }
 }
 
@@ -82,18 +82,18 @@ void TargetClient::CheckForLeftoverResources(RunningInput& input) {
     const Nanos until_ns = host.Now() + input.target().quiet_ns;
     host.time().Expect(until_ns);
     if (host.waits().Until(until_ns, alone, "the end of its threads") != WakeReason::kReady)
-      input.Fail("leak: `run` has returned, and a thread of the client goes on; end and join it");
+      input.Fail(
+          "leak: `run` returned while a client thread was still running; stop and join the thread");
   }
   if (TheEvidence().skips_leaks) return;
   const std::string open =
       ListOpenDescriptors(host.descriptors(), earlier_trace_, input.trace().text());
   if (open.empty()) return;
-  input.Fail(
-      "leak: `run` has returned, and has left open: " + open +
-          (HasOpenMainContext() ? ". GLib has an eventfd for each GMainContext, and never frees "
-                                  "the default one; make and free one of your own"
-                                : ""),
-      Stacks::kNone, {.frames = MostFrequentOpener(HandleKind::kConnection)});
+  input.Fail("leak: `run` returned without closing " + open +
+                 (HasOpenMainContext() ? ". Each GMainContext has an eventfd, and GLib never frees "
+                                         "the default context; create and free your own context"
+                                       : ""),
+             Stacks::kNone, {.frames = MostFrequentOpener(HandleKind::kConnection)});
 }
 
 }  // namespace

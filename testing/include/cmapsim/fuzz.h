@@ -78,7 +78,7 @@ int cmapsim_fuzz_format_2(const uint8_t* data, size_t size,
 #if defined(CMAPSIM_FUZZ_FORMAT) && CMAPSIM_FUZZ_FORMAT + 0 == 2
 #define cmapsim_fuzz cmapsim_fuzz_format_2
 #elif defined(CMAPSIM_FUZZ_FORMAT) && CMAPSIM_FUZZ_FORMAT + 0 != 1
-#error "CMAPSIM_FUZZ_FORMAT is no format of inputs; expected 1 or 2"
+#error "CMAPSIM_FUZZ_FORMAT must be 1 or 2"
 #endif
 
 /* NOLINTEND(modernize-redundant-void-arg) */

@@ -27,21 +27,21 @@ std::string WhyNoFuzzer() {
     const std::string path = files[i].path();
     if (i < g_linked_files) {
       return "it calls libcmap only through " + path +
-             ", which cmapsim-cc has not built. Build that library with cmapsim-cc";
+             ", which was not built with cmapsim-cc. Build that library with cmapsim-cc";
     }
     return "it calls libcmap only through " + path +
-           ", which it has loaded with dlopen. Build that library with cmapsim-cc, and put it on "
-           "the program's link line behind -Wl,--no-as-needed";
+           ", which it loaded with dlopen. Build that library with cmapsim-cc, and add it to the "
+           "program's link line after -Wl,--no-as-needed";
   }
-  return "neither it nor a library that it is linked with imports cmap_initialize or "
-         "cmap_initialize_map. Link it with the shared libcmap and call that directly, not through "
-         "dlsym. If a plug-in calls libcmap, build that with cmapsim-cc, and put it on the "
-         "program's link line behind -Wl,--no-as-needed";
+  return "neither the program nor its libraries import cmap_initialize or cmap_initialize_map. "
+         "Link it with the shared libcmap, and call libcmap directly, not through dlsym. If a "
+         "plug-in calls libcmap, build the plug-in with cmapsim-cc, and add it to the program's "
+         "link line after -Wl,--no-as-needed";
 }
 
 [[noreturn]] void RefuseNonFuzzer(const std::string& occasion) {
-  Refuse(std::string(program_invocation_name) + " " + occasion + ", but it is no fuzzer: " +
-         WhyNoFuzzer() + ". Or fuzz a plain build with " + SuggestedFuzzCommand());
+  Refuse(std::string(program_invocation_name) + " " + occasion + ", but it is not a fuzzer: " +
+         WhyNoFuzzer() + ". Alternatively, fuzz an ordinary build with " + SuggestedFuzzCommand());
 }
 
 // libqb uses an abstract name, or a file in /run if /etc/libqb/force-filesystem-sockets exists.
@@ -56,10 +56,10 @@ bool IsAddressOfCmap(const sockaddr* address, socklen_t size) {
 
 int ConnectUnlessToCmap(int fd, const sockaddr* address, socklen_t size) {
   if (!IsAddressOfCmap(address, size)) return g_connect(fd, address, size);
-  if (!g_guards_fuzzer) RefuseNonFuzzer("would connect to the CMAP service of this machine");
+  if (!g_guards_fuzzer) RefuseNonFuzzer("tried to connect to this machine's real corosync");
   RefuseWithStackTrace(
-      "the program would connect to the CMAP service of this machine; expected cmap_initialize "
-      "inside `run` or `main`, and not in a constructor");
+      "the program tried to connect to this machine's real corosync; call cmap_initialize inside "
+      "`run` or `main`, not in a constructor");
 }
 
 }  // namespace
@@ -84,7 +84,7 @@ void RefuseSearchOptions(std::span<char*> arguments) {
   for (const std::string_view word : arguments) {
     if (word == "--") break;
     if (word.starts_with("-runs=") || word.starts_with("-max_total_time="))
-      RefuseNonFuzzer("has got " + std::string(word));
+      RefuseNonFuzzer("was given " + std::string(word));
   }
 }
 

@@ -49,8 +49,8 @@ void* AddressOf(const FileMapping& mapping) {
 }
 
 [[noreturn]] void RefuseMapping(const FileMapping& mapping, const std::string& action) {
-  Refuse("the program has mapped " + mapping.path + " before the first input, and cmapsim cannot " +
-         action + "; expected that `main` or `run` maps it");
+  Refuse("the program mapped " + mapping.path + " before the first input, and cmapsim cannot " +
+         action + "; map the file inside `main` or `run`");
 }
 
 void MapPrivately(const FileMapping& mapping) {
@@ -89,7 +89,7 @@ void RestoreFileMapping(const FileMapping& mapping) {
   }
   for (const FileMapping& other : ReadMappings()) {
     if (other.begin < mapping.end && mapping.begin < other.end && other.path != mapping.path)
-      RefuseMapping(mapping, "restore that mapping after an input has removed it");
+      RefuseMapping(mapping, "restore that mapping after an input unmapped it");
   }
   MapPrivately(mapping);
 }

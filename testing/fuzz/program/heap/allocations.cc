@@ -27,9 +27,9 @@ bool AllocationFails(std::string_view function) {
   const HarnessScope harness;
   g_has_failed = true;
   RunningInput::Current()->RecordFactOutsidePlan(
-      "allocation " + std::to_string(g_allocations) + " of the program's own code has failed; " +
+      "allocation " + std::to_string(g_allocations) + " in the program's own code failed; set " +
       SettingWithoutFaultKind(RunningInput::Current()->target(), CMAPSIM_ALLOCATIONS) +
-      " searches without failed allocations");
+      " to search without allocation failures");
   RunningInput::Current()->NoteInjection();
   g_host->lines()
       .Line(function)

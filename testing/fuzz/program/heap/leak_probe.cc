@@ -111,15 +111,14 @@ bool LeakProbe::NeedsAnotherRound(VirtualHost& host) {
 }
 
 std::string LeakProbe::Finding() const {
-  constexpr std::array<std::string_view, kKinds> kNames = {
-      "open connections", "open iterators", "trackers", "unreachable blocks of memory"};
+  constexpr std::array<std::string_view, kKinds> kNames = {"open connections", "open iterators",
+                                                           "trackers", "unreachable memory blocks"};
   const auto kind = static_cast<size_t>(std::ranges::find(grows_, true) - grows_.begin());
   if (kind == kKinds) return {};
   if (kind == kBlocks) __asan_describe_address(newest_block_);
-  return "leak: the number of " + std::string(kNames[kind]) + " has grown from " +
+  return "leak: the number of " + std::string(kNames[kind]) + " grew from " +
          std::to_string(first_[kind]) + " to " + std::to_string(last_[kind]) +
-         " while cmapsim undid and repeated the plan's steps " + std::to_string(kRoundsOfLeak) +
-         " times";
+         " while cmapsim repeated the input's steps " + std::to_string(kRoundsOfLeak) + " times";
 }
 
 Frames LeakProbe::Origin() const {

@@ -37,7 +37,7 @@ void FreeBlockOfMallocOrNew(void* block) {
   static void* volatile sample = std::malloc(1);
   // NOLINTNEXTLINE(clang-analyzer-core.UndefinedBinaryOperatorResult): the sanitizer has set it
   if ((kind(sample) & 3) != kFromMalloc)
-    Refuse("this AddressSanitizer has an unknown heap; expected that of clang 14 to 19");
+    Refuse("this version of AddressSanitizer has an unsupported heap layout; use clang 14 to 19");
   kind(block) = (kind(block) & ~3) | kFromMalloc;
   std::free(block);
 }
@@ -128,7 +128,8 @@ bool ProgramHeap::RetireIfLasting(void* block) {
   Block& lasting = blocks_.at(block);
   if (std::exchange(lasting.owner, Owner::kRetired) == Owner::kRetired && InClient())
     RunningInput::Current()->Fail(
-        "double-free: the client frees a block from before `main` a second time");
+        "double-free: the client freed the same block twice; the block was allocated before "
+        "`main`");
   __asan_poison_memory_region(block, lasting.size);
   retired_.push_back(block);
   return true;
