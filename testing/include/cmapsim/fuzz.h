@@ -1,5 +1,5 @@
-/* Fuzzes a client of CMAP with libFuzzer or AFL++. The fuzzer's bytes choose the changes of keys,
- * their values and times, and the delays, signals, errors and deaths of the service.
+/* Fuzzes a CMAP client with libFuzzer or AFL++. Each input selects key changes, with their values
+ * and times, and faults such as delays, signals, errors and the death of corosync.
  *
  *   #include <cmapsim/fuzz.h>
  *
@@ -10,19 +10,19 @@
  *     return cmapsim_fuzz(data, size, &target);
  *   }
  *
- * Link with `pkg-config --libs cmapsim-fuzz libcmap`. docs/guides/fuzzing.md is the guide.
+ * Link with `pkg-config --libs cmapsim-fuzz libcmap`. See docs/guides/fuzzing.md for a guide.
  *
- * The client runs in this process and in virtual time, with the genuine libcmap and a simulated
- * service. Of cmapsim/test.h, a fuzz target has CMAPSIM_CHECK, cmapsim_fail, cmapsim_get and
- * cmapsim_trace. The texts of cmapsim_get are valid until the next input. After cmapsim_fuzz has
- * returned, cmapsim_trace gives that input's trace, or its end if it was longer than 64 MiB.
+ * The client runs in the fuzzer's process, in virtual time, with the real libcmap and a simulated
+ * corosync. From cmapsim/test.h, a fuzz target can use CMAPSIM_CHECK, cmapsim_fail, cmapsim_get and
+ * cmapsim_trace. Strings from cmapsim_get are valid until the next input. After cmapsim_fuzz
+ * returns, cmapsim_trace returns the input's trace, or only its last part if it exceeded 64 MiB.
  */
 #ifndef CMAPSIM_FUZZ_H
 #define CMAPSIM_FUZZ_H
 
 #include "test.h"
 
-/* C++ compilers warn about a field that has no default and is left out. */
+/* C++ compilers warn if an initialiser omits a field that has no default. */
 #if defined(__cplusplus) && __cplusplus >= 201402L
 #define CMAPSIM_ZERO = {}
 #else
@@ -35,44 +35,55 @@ extern "C" {
 
 /* NOLINTBEGIN(modernize-redundant-void-arg): (void) has a meaning in C */
 
-/* As `faults`: keys change, and nothing else happens. */
+/* As the value of `faults`, this disables all faults. Inputs still change keys. */
 #define CMAPSIM_NO_FAULTS 0x100
-/* Among `faults`: allocations of the client's own code fail. This needs cmapsim-cc. */
+/* A flag for `faults`: allocations in the client's own code fail. Requires cmapsim-cc. */
 #define CMAPSIM_ALLOCATIONS 0x200
-/* Among `faults`: other members of the client's CPG groups send messages. This needs cmapsim-cc. */
+/* A flag for `faults`: peers in the client's CPG groups send messages. Requires cmapsim-cc. */
 #define CMAPSIM_MESSAGES 0x400
 
 struct cmapsim_fuzz_target {
-  /* The keys that the service begins with and that inputs change, each as "NAME=VALUE" with a value
-   * as in cmapsim_set. NULL ends the list, of at most 10,000. Inputs also add keys of their own. */
+  /* The initial keys, which the fuzzer mutates: a NULL-terminated list of at most 10,000 strings.
+   * Each has the form "NAME=VALUE", with a value as in cmapsim_set. Inputs also add other keys. */
   const char* const* keys CMAPSIM_ZERO;
 
-  /* The client's whole life. When it returns, it must have ended its threads, closed its
-   * connections and descriptors, and reset its global variables. */
+  /* Called once per input to start the client, run it and clean up. Before it returns, it must
+   * join its threads, close its connections and descriptors, and reset its global variables. With
+   * cmapsim-cc, that cleanup is not necessary, because each input starts from fresh state. */
   void (*run)(void) CMAPSIM_ZERO;
 
-  /* Optional. It is called on a thread of its own, when the input's plan is over, the service has
-   * been well for a quiet time, and all threads of the client wait. It checks what it likes, and
-   * makes `run` return. It is not called if `run` returns first. Without it the service dies for
-   * good at that time, so a client that reconnects for ever needs one. */
+  /* Optional. Checks the client's state, and makes `run` return. It is called in a separate thread
+   * after the last key change and fault, once the client has had time to recover and all its
+   * threads are waiting. No faults are injected from then on. It is not called if `run` returns
+   * first.
+   *
+   * To wake the client's event loop, use a pipe, an eventfd, g_main_loop_quit or raise(SIGTERM).
+   * qb_loop_stop does not wake a waiting loop, and cmap_finalize does not wake a thread that is
+   * blocked in CS_DISPATCH_BLOCKING.
+   *
+   * If this is NULL, cmapsim kills corosync instead and does not restart it, so a client that
+   * reconnects forever needs this function. */
   void (*settled)(void) CMAPSIM_ZERO;
 
-  /* The kinds of faults: CMAPSIM_DELAYS, CMAPSIM_SIGNALS and CMAPSIM_ERRORS, joined with |. The
-   * errors include the death of the service. 0 means all kinds. */
+  /* The kinds of faults to inject: CMAPSIM_DELAYS, CMAPSIM_SIGNALS, CMAPSIM_ERRORS and the flags
+   * above, combined with |. The errors include the death of corosync. 0 means all available kinds.
+   * The environment variable CMAPSIM_FUZZ_FAULTS can remove kinds, but cannot add any. */
   unsigned faults CMAPSIM_ZERO;
 
-  /* The longest time that the client takes to notice a lost connection and to connect again, such
-   * as 30 * CMAPSIM_SECOND, and at most a day. 0 means 10 s. The quiet time is 5 s longer. */
+  /* The longest time that the client needs to notice a lost connection and reconnect, such as
+   * 30 * CMAPSIM_SECOND. The maximum is one day, and 0 means 10 s. cmapsim waits 5 s longer than
+   * this before it calls `settled`. */
   int64_t reconnect_ns CMAPSIM_ZERO;
 };
 
-/* Runs the client with the plan that the bytes describe, and returns 0. At a finding it prints the
- * end of the trace and the plan, and aborts. It exits with the status 2 if the target is wrong, or
- * if the client makes a call that is neither simulated nor harmless. */
+/* Runs the client with the key changes and faults that the input describes, and returns 0. On a
+ * finding, it prints the end of the trace and the plan, and aborts. It exits with status 2 if the
+ * target is invalid, or if the client makes an unsupported call. */
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target);
 
-/* The header of an input names its format, and cmapsim's mutator always writes one. An input without
- * a header has format 1, unless CMAPSIM_FUZZ_FORMAT is 2. */
+/* An input's header specifies its format, and cmapsim's mutator always writes a header. An input
+ * without one has format 1, unless you define CMAPSIM_FUZZ_FORMAT as 2 before you include this
+ * file. */
 int cmapsim_fuzz_format_2(const uint8_t* data, size_t size,
                           const struct cmapsim_fuzz_target* target);
 #if defined(CMAPSIM_FUZZ_FORMAT) && CMAPSIM_FUZZ_FORMAT + 0 == 2
