@@ -1,6 +1,6 @@
 // Stands between the client and its libraries. It writes the calls of libcmap to the trace, as a
 // world does for a program, and it avoids the defects with which libcmap, libqb or GLib
-// would crash whatever the client does (docs/guides/fuzzing.md).
+// would crash whatever the client does (docs/reference/fuzzing.md).
 #pragma once
 
 #include <vector>

@@ -7,6 +7,8 @@
 // libFuzzer prints a SUMMARY line of its own, saves the input and exits, without any hook. So
 // cmapsim captures that output, and gets control again in libFuzzer's call of _Exit, or in the
 // sanitizer's death callback. The output also has the name of the saved file.
+//
+// libFuzzer's own report for -rss_limit_mb gets neither a frame nor a command.
 #pragma once
 
 #include <span>

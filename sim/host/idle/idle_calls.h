@@ -5,6 +5,11 @@
 // like make their calls where nothing can interpose them. The watch (call_watch.h) brings each call
 // here before the list of harmless ones is asked. All results are as the kernel's.
 //
+// Known differences from Linux: a new file's st_dev differs from its directory's, and d_ino from
+// readdir(3) differs from st_ino. Files in memory have no extended attributes or holes, and neither
+// a read nor a write through a mapping updates their timestamps. Locks on a memfd, a pipe or an
+// inherited file never conflict. /proc/self is a directory instead of a link.
+//
 //   file_tree.h     the names of files          path_calls.cc         calls with a path
 //   inode.h         the bytes of a file         descriptor_calls.cc   calls with a descriptor
 //   open_files.h    open files                  idle_sockets.h        sockets

@@ -6,7 +6,8 @@
 //   1 byte    what the search was given: kGivenPlan, kGivenFiles, kGivenArguments
 //   2 bytes   a checksum, because AFL++ mutates the header like any other bytes
 //
-// Numbers are little-endian. An input without the magic bytes has only actions.
+// Numbers are little-endian. An input without the magic bytes has only actions. If the checksum is
+// wrong, the header is ignored and the rest is read in the newest format.
 #pragma once
 
 #include <cstddef>

@@ -5,6 +5,7 @@
 //
 // It restores before an input and not after it, because the fuzzer's counters are among the
 // variables. All loaded files are restored, except cmapsim and the libraries of C and C++.
+// The fuzzer's own descriptors appear closed, so a daemon can close everything that it inherited.
 #pragma once
 
 #include <pthread.h>

@@ -1,5 +1,8 @@
 // Decides whether a fuzzer without a finding may exit with the status 0. These functions check the
 // same evidence at different moments, and exit with the status 2 if some of it is lacking.
+//
+// Replays, -merge and -minimize_crash are never partial. -merge omits an input that has a finding.
+// Replays of named files, merging, minimising and AFL++ print no summary.
 #pragma once
 
 #include "testing/fuzz/search/run_ending.h"

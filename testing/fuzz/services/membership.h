@@ -5,6 +5,15 @@
 //
 // A node of the nodelist is a member while `runtime.members` says so. So the `member` steps of a
 // plan drive all services, and the steps of one instant make one new ring.
+//
+// A new ring is reported in corosync's order, in steps that are 100 virtual microseconds apart:
+// CMAP updates `runtime.members` and the statistics; CPG reports the processes that left, those
+// that joined, and the ring; quorum and votequorum report the node list, and then the quorum.
+// Requests wait for the last step. With a quorum device, that step waits until the device polls
+// with the new ring id, by default for at most 30 s.
+//
+// When quorum is lost, `runtime.votequorum.highest_node_id` changes and immediately changes back,
+// so its trackers get notifications that corosync does not send.
 #pragma once
 
 #include <functional>

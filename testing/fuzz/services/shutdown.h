@@ -1,5 +1,6 @@
 // cfg's requests to shut corosync down, as `corosync-cfgtool -H` makes them. corosync asks the
-// connections that track cfg, and exits if all of them agree in time (exec/cfg.c).
+// connections that track cfg, and exits if all of them agree in time (exec/cfg.c). The timeout is
+// 5 s by default, and a forced request ignores the replies.
 #pragma once
 
 namespace cmapsim {
