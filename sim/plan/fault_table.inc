@@ -8,101 +8,101 @@
 
 // The client's host. "*" is the name of a call (host_calls.h).
 CMAPSIM_FAULT(kHostErrno, "host.*.errno", kFails, kCalls, CMAPSIM_F(kErrno),
-    "The nth of these calls does nothing and fails with `errno`.",
+    "The nth call fails with `errno`, and has no effect.",
     .weight = 1200)
 CMAPSIM_FAULT(kHostDelay, "host.*.delay", kDelays, kCalls, CMAPSIM_F(kDelay),
-    "The nth of these calls begins `delay` later.")
+    "The nth call is delayed by `delay`.")
 CMAPSIM_FAULT(kHostShort, "host.*.short", kFails, kCalls, CMAPSIM_F(kSize),
-    "The nth of these calls moves at most `size` bytes.",
+    "The nth call transfers at most `size` bytes.",
     .may_be_fair = false)
 CMAPSIM_FAULT(kHostEnd, "host.*.end", kFails, kCalls, 0,
-    "The nth of these calls finds the end of the file: it returns 0.",
+    "The nth call returns 0 (end of file).",
     .may_be_fair = false)
 CMAPSIM_FAULT(kHostReady, "host.*.ready", kFails, kCalls, CMAPSIM_F(kRevents),
-    "The nth of these calls returns at once and reports `revents` for every descriptor it was given.",
+    "The nth call returns immediately, and reports `revents` for all its descriptors.",
     .may_be_fair = false)
 CMAPSIM_FAULT(kHostSignal, "host.signal", kFails, kCalls, CMAPSIM_F(kSignal) | CMAPSIM_F(kCall),
-    "`signal` comes at the nth interposed call, or the nth of `call`: while it waits, or when it is done.",
+    "`signal` is delivered during the nth interposed call, or as it returns. With `call`, only that function is counted.",
     .weight = 2000)
 CMAPSIM_FAULT(kHostClockJump, "host.clock.jump", kDelays, kReadings, CMAPSIM_F(kJump),
-    "Before the nth reading of a clock the real-time clock jumps forward by `jump`, or back.",
+    "The wall clock jumps forward or back by `jump` before the nth clock reading.",
     .weight = 100)
 
 // The service, and the connection to it.
 CMAPSIM_FAULT(kServiceReplyDelay, "service.reply.delay", kDelays, kRequests, CMAPSIM_F(kDelay),
-    "The service sends the reply to the nth request `delay` later; the request takes effect at once.",
+    "The nth request takes effect immediately, but its reply is delayed by `delay`.",
     .weight = 1200)
 CMAPSIM_FAULT(kServiceReplyError, "service.reply.error", kAnswers, kRequests, CMAPSIM_F(kError),
-    "The service does not carry out the nth request and answers with `error`.",
+    "The service rejects the nth request with `error`.",
     .fair = {kErrorTryAgain, kErrorNoMemory}, .weight = 2000)
 CMAPSIM_FAULT(kServiceReplyId, "service.reply.id", kLies, kRequests, CMAPSIM_F(kNumber),
-    "The reply to the nth request says that it is of the kind `number`.")
+    "The reply to the nth request has the message id `number`.")
 CMAPSIM_FAULT(kServiceReplySize, "service.reply.size", kLies, kRequests, CMAPSIM_F(kSize),
-    "The reply to the nth request says that it is `size` bytes long, which it is not.")
+    "The reply to the nth request falsely gives its size as `size`.")
 CMAPSIM_FAULT(kServiceReplyLength, "service.reply.length", kLies, kRequests, CMAPSIM_F(kSize),
-    "The reply to the nth request, if to a get or an iter_next, says that the value in it is `size` bytes long.")
+    "If the nth request is a get or an iter_next, its reply gives the value's length as `size`.")
 CMAPSIM_FAULT(kServiceReplyTruncate, "service.reply.truncate", kLies, kRequests, CMAPSIM_F(kSize),
-    "The service sends only the first `size` bytes of the reply to the nth request.")
+    "The reply to the nth request is truncated to `size` bytes.")
 CMAPSIM_FAULT(kServiceReplyOversize, "service.reply.oversize", kLies, kRequests, CMAPSIM_F(kSize),
-    "The service pads the reply to the nth request with zeros to `size` bytes. A reply too long for its ring or for a datagram is lost.")
+    "The reply to the nth request is padded with zeros to `size` bytes. It is lost if it does not fit in the ring buffer or a datagram.")
 CMAPSIM_FAULT(kServiceReplyGarbage, "service.reply.garbage", kLies, kRequests, 0,
-    "The service sends garbage, generated from the plan's seed, in place of the reply to the nth request.")
+    "The reply to the nth request is replaced by random bytes.")
 CMAPSIM_FAULT(kServiceReplyDrop, "service.reply.drop", kLies, kRequests, 0,
-    "The service carries out the nth request and never answers it.")
+    "The service executes the nth request, but never replies.")
 CMAPSIM_FAULT(kServiceReplyDuplicate, "service.reply.duplicate", kLies, kRequests, 0,
-    "The service sends the reply to the nth request twice.")
+    "The reply to the nth request is sent twice.")
 CMAPSIM_FAULT(kServiceReplyReorder, "service.reply.reorder", kLies, kRequests, 0,
-    "The service sends the reply to the nth request before the notifications that the request caused.")
+    "The reply to the nth request is sent before the events that the request caused.")
 CMAPSIM_FAULT(kServiceEventDelay, "service.event.delay", kDelaysEvents, kEvents, CMAPSIM_F(kDelay),
-    "The nth notification, and all after it on its connection, arrive `delay` later.")
+    "The nth event, and later ones on its connection, are delayed by `delay`.")
 CMAPSIM_FAULT(kServiceEventId, "service.event.id", kLies, kEvents, CMAPSIM_F(kNumber),
-    "The nth notification says that it is of the kind `number`.")
+    "The nth event has the message id `number`.")
 CMAPSIM_FAULT(kServiceEventSize, "service.event.size", kLies, kEvents, CMAPSIM_F(kSize),
-    "The nth notification says that it is `size` bytes long, which it is not.")
+    "The nth event falsely gives its size as `size`.")
 CMAPSIM_FAULT(kServiceEventLength, "service.event.length", kLies, kEvents, CMAPSIM_F(kSize),
-    "The nth notification says that the new value in it is `size` bytes long.")
+    "The nth event gives the new value's length as `size`.")
 CMAPSIM_FAULT(kServiceEventTruncate, "service.event.truncate", kLies, kEvents, CMAPSIM_F(kSize),
-    "The service sends only the first `size` bytes of the nth notification.")
+    "The nth event is truncated to `size` bytes.")
 CMAPSIM_FAULT(kServiceEventOversize, "service.event.oversize", kLies, kEvents, CMAPSIM_F(kSize),
-    "The service pads the nth notification with zeros to `size` bytes. One too long for its ring holds up all later ones; one too long for a datagram is lost.")
+    "The nth event is padded with zeros to `size` bytes. If it does not fit, it blocks all later events (shared memory) or is lost (sockets).")
 CMAPSIM_FAULT(kServiceEventGarbage, "service.event.garbage", kLies, kEvents, 0,
-    "The service sends garbage, generated from the plan's seed, in place of the nth notification.")
+    "The nth event is replaced by random bytes.")
 CMAPSIM_FAULT(kServiceEventDrop, "service.event.drop", kLies, kEvents, 0,
-    "The service never sends the nth notification.")
+    "The nth event is never sent.")
 CMAPSIM_FAULT(kServiceEventDuplicate, "service.event.duplicate", kLies, kEvents, 0,
-    "The service sends the nth notification twice.")
+    "The nth event is sent twice.")
 CMAPSIM_FAULT(kServiceEventReorder, "service.event.reorder", kLies, kEvents, 0,
-    "The service sends the nth notification after the next one on its connection, and never if none follows.")
+    "The nth event is held back until the next event on its connection has been sent.")
 CMAPSIM_FAULT(kServiceRingGarbage, "service.ring.garbage", kLies, kChunks, 0,
-    "The nth chunk that the service writes into a ring lacks the mark of a chunk. Sockets have no such mark.")
+    "The nth chunk that the service writes to a ring buffer has an invalid magic number. Sockets are not affected.")
 CMAPSIM_FAULT(kServiceAcceptDelay, "service.accept.delay", kDelays, kConnections, CMAPSIM_F(kDelay),
-    "The service answers the nth request for a connection `delay` later.")
+    "The answer to the nth connection request is delayed by `delay`.")
 CMAPSIM_FAULT(kServiceAcceptRefuse, "service.accept.refuse", kAnswers, kConnections, CMAPSIM_F(kErrno) | CMAPSIM_F(kFor),
-    "The service refuses the nth connection: it answers the set-up with `errno` and closes the stream. With `for` it goes on refusing for that long, up to 1,000 times.",
+    "The service refuses the nth connection with `errno`. If `for` is given, it keeps refusing for that long, up to 1,000 times.",
     .swept = {EACCES, EAGAIN, EBADMSG, EINVAL, EMFILE, ENOBUFS, ENOMEM, EPERM, ETIMEDOUT},  // all of libqb's
     .checked = {EACCES, EAGAIN, ENOMEM, EMFILE}, .fair = {EAGAIN, ENOMEM}, .reported = {EACCES, EAGAIN, ENOMEM})
 CMAPSIM_FAULT(kServiceConnectionClose, "service.connection.close", kCuts, kRequests, 0,
-    "The service closes the connection of the nth request, does not carry the request out, and forgets the connection's trackers and iterators.")
+    "Instead of executing the nth request, the service closes its connection, and discards the connection's trackers and iterators.")
 CMAPSIM_FAULT(kServiceProcessKill, "service.process.kill", kKills, kRequests, 0,
-    "The service dies (SIGKILL) when the nth request reaches it, before it carries the request out.",
+    "The service is killed (SIGKILL) before it executes the nth request.",
     .weight = 100)
 CMAPSIM_FAULT(kServiceProcessRestart, "service.process.restart", kRestarts, kRequests, CMAPSIM_F(kDelay),
-    "The service dies when the nth request reaches it, and comes back `delay` later with its initial keys.")
+    "The service is killed at the nth request, and restarts with its initial keys after `delay`.")
 CMAPSIM_FAULT(kServiceProcessStop, "service.process.stop", kStops, kRequests, 0,
-    "The service stops (SIGSTOP) when the nth request reaches it, before it carries the request out.",
+    "The service is stopped (SIGSTOP) before it executes the nth request.",
     .may_be_fair = false /* a client can only wait */)
 CMAPSIM_FAULT(kServiceProcessPause, "service.process.pause", kPauses, kRequests, CMAPSIM_F(kDelay),
-    "The service stops when the nth request reaches it, and goes on `delay` later.")
+    "The service is stopped at the nth request, and resumes after `delay`.")
 CMAPSIM_FAULT(kServiceMulticastRefuse, "service.multicast.refuse", kAnswers, kMulticasts, 0,
-    "The nth cpg_mcast_joined of a program returns CS_ERR_TRY_AGAIN, as while the real corosync synchronises.",
+    "The program's nth call of cpg_mcast_joined returns CS_ERR_TRY_AGAIN, as it does while corosync is synchronising.",
     .weight = 100)
 
 // A program's calls of libcmap. These rows stay last, because generators pick from those above.
 CMAPSIM_FAULT(kLibcmapError, "libcmap.call.error", kFails, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kError),
-    "The nth call of `function` whose key matches `key` returns `error`. It has no effect, and leaves its output arguments untouched.")
+    "The nth call of `function` that matches `key` returns `error`. It has no effect, and leaves its output arguments untouched.")
 CMAPSIM_FAULT(kLibcmapDelay, "libcmap.call.delay", kDelays, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kDelay),
-    "The nth call of `function` whose key matches `key` begins `delay` later.")
+    "The nth call of `function` that matches `key` is delayed by `delay`.")
 CMAPSIM_FAULT(kLibcmapSignal, "libcmap.call.signal", kFails, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kSignal),
-    "The thread that makes the nth call of `function` whose key matches `key` gets `signal` while the call waits, or else as it returns.")
+    "`signal` is delivered to the calling thread during the nth call of `function` that matches `key`, or as it returns.")
 
 #undef CMAPSIM_F

@@ -9,68 +9,68 @@
 
 // NOLINTBEGIN(bugprone-branch-clone): rows may have equal columns
 CMAPSIM_FIELD(kBy, "by", step.by, Word("actor", kActors), step.by != Actor::kClient,
-    "Who takes the step: client, peer (another client), or service.")
+    "Who performs the step: client, peer (another client) or service.")
 CMAPSIM_FIELD(kPeer, "peer", step.peer, Number(0, kMaxPeer), step.peer != 0,
-    "Which peer; 0, by default, is always connected.")
+    "The number of the peer. The default, peer 0, is always connected.")
 CMAPSIM_FIELD(kAfter, "after", step.after_ns, Duration(), step.after_ns,
-    "How long after it was reached the step is carried out.")
+    "The delay between reaching the step and executing it.")
 CMAPSIM_FIELD(kAction, "action", step.action, Word("action", ServiceActionNames()), true, "")
 CMAPSIM_FIELD(kConnection, "connection", step.connection, Number(0, kMaxSlot),
     step.connection != 0 || !step.raw_handle, "The slot of a connection; 0 by default.")
 CMAPSIM_FIELD(kHandle, "handle", step.raw_handle, Handle(), step.raw_handle,
-    "A number in place of the slot's handle.")
+    "A number to pass instead of the handle in the slot.")
 CMAPSIM_FIELD(kTracker, "tracker", step.tracker, Number(0, kMaxSlot),
     step.tracker != 0 || !step.raw_track, "The slot of a tracker; 0 by default.")
 CMAPSIM_FIELD(kTrackHandle, "track_handle", step.raw_track, Handle(), step.raw_track,
-    "A number in place of the slot's handle.")
+    "A number to pass instead of the handle in the slot.")
 CMAPSIM_FIELD(kIterator, "iterator", step.iterator, Number(0, kMaxSlot),
     step.iterator != 0 || !step.raw_iterator, "The slot of an iterator; 0 by default.")
 CMAPSIM_FIELD(kIterHandle, "iter_handle", step.raw_iterator, Handle(), step.raw_iterator,
-    "A number in place of the slot's handle.")
+    "A number to pass instead of the handle in the slot.")
 // The service changes one of its maps. A client may ask for any number.
 CMAPSIM_FIELD(kMap, "map", step.by == Actor::kService ? step.map : step.mode,
     step.by == Actor::kService ? kKnownMap : kKnownMap.OrNumber(),
-    step.by != Actor::kService || step.map != MapOfKey(*step.key), "The map, or a number.")
+    step.by != Actor::kService || step.map != MapOfKey(*step.key), "The name or number of the map.")
 CMAPSIM_FIELD(kMode, "mode", step.mode,
     Word("mode", DispatchModeNames(), kDispatchOne).OrNumber(), true,
-    "The type of the dispatch; ONE by default.")
+    "The dispatch mode; ONE by default.")
 CMAPSIM_FIELD(kKey, "key", step.key, OrNull(Key()), step.key || step.op != Op::kIterInit, "")
 CMAPSIM_FIELD(kValue, "value", step.value, Own(), true, "")
 CMAPSIM_FIELD(kBuffer, "buffer", step.buffer_size, OrNull(Number(0U, kMaxBufferSize)),
-    step.buffer_size, "How many bytes get offers. With it, iter_next also gets the key that it returns.")
+    step.buffer_size, "The size of the buffer that is passed to get. If iter_next has this field, it also reads the key that it returns.")
 // `null` sets null_value_len.
 CMAPSIM_FIELD(kValueLen, "value_len", step.value_len, Number<uint64_t>(),
     step.value_len || step.null_value_len,
-    "null passes NULL; for get a number is what *value_len holds before.")
+    "null passes NULL. For get, a number sets *value_len before the call.")
 CMAPSIM_FIELD(kType, "type", step.null_type, Null(), step.null_type, "null passes NULL.")
-CMAPSIM_FIELD(kTrack, "track", step.track, TrackMask(), true, "What is tracked.")
+CMAPSIM_FIELD(kTrack, "track", step.track, TrackMask(), true, "The kinds of changes to track.")
 CMAPSIM_FIELD(kNotify, "notify", step.null_notify, Null(), step.null_notify, "null passes NULL.")
 CMAPSIM_FIELD(kContext, "context", step.context, Number<uint64_t>(), true, "")
 CMAPSIM_FIELD(kDuration, "duration", step.duration_ns, Duration(), true, "")
 CMAPSIM_FIELD(kTimeout, "timeout", step.duration_ns, Timeout(), true,
-    "How long to wait at most, in whole milliseconds.")
+    "The timeout, in whole milliseconds.")
 CMAPSIM_FIELD(kOutput, "output", step.null_output, Null(), step.null_output, "null passes NULL.")
 CMAPSIM_FIELD(kOnCallback, "on_callback", step.on_callback, Own(), !step.on_callback.empty(),
-    "What the callback or handler does.")
+    "The steps that the callback or signal handler executes.")
 CMAPSIM_FIELD(kTask, "task", step.task, Number(1, kMaxTask), true, "")
 CMAPSIM_FIELD(kSignal, "signal", step.signal, Signal(), true, "")
-CMAPSIM_FIELD(kRestart, "restart", step.restart, Truth(), step.restart, "SA_RESTART.")
+CMAPSIM_FIELD(kRestart, "restart", step.restart, Truth(), step.restart, "Whether the handler is installed with SA_RESTART.")
 CMAPSIM_FIELD(kOnSignal, "on_signal", step.on_callback, Own(), !step.on_callback.empty(),
-    "What the callback or handler does.")
+    "The steps that the callback or signal handler executes.")
 CMAPSIM_FIELD(kUser, "user", step.user, Number(0U, kMaxId), step.user != 0,
     "The effective user id with which the client connects.")
 CMAPSIM_FIELD(kGroup, "group", step.group, Number(0U, kMaxId), step.group != 0,
     "The effective group id with which the client connects.")
 CMAPSIM_FIELD(kName, "name", step.name, Name{kMaxProcessName}, !step.name.empty(),
-    "What the process of the peer is called.")
+    "The process name of the peer.")
 CMAPSIM_FIELD(kNode, "node", step.node, Number(1U, UINT32_MAX), true, "")
 CMAPSIM_FIELD(kStatus, "status", step.joined, Joined(), true, "")
 CMAPSIM_FIELD(kAddress, "address", step.name, Name{kMaxAddress}, !step.name.empty(),
     "The address of the node.")
 CMAPSIM_FIELD(kKeys, "keys", step.keys, Own(), !step.keys.empty(),
-    "What is new or changed in corosync.conf.")
+    "Keys to add to corosync.conf, or to change in it.")
 CMAPSIM_FIELD(kDeleted, "deleted", step.deleted, Own(), !step.deleted.empty(),
-    "Keys that corosync.conf no longer has.")
+    "Keys to remove from corosync.conf.")
 CMAPSIM_FIELD(kOptional, "optional", step.optional, Truth(), step.optional,
-    "The run does not fail if the step is never taken.")
+    "If true, the run does not fail if the step is never executed.")
 // NOLINTEND(bugprone-branch-clone)

@@ -32,7 +32,7 @@ ErrorOr<bool> LoadCmapApi(const std::string& path, CmapApi& api) {
   for (const std::string& name : ResolveCmapApi(*library, api))
     missing += (missing.empty() ? "" : ", ") + name;
   if (!missing.empty())
-    return Error("the library " + path + " lacks " + missing + "; is it a libcmap?");
+    return Error("the library " + path + " does not define " + missing + "; is it a libcmap?");
   return CountOwnThreads() > threads;
 }
 

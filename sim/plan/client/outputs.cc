@@ -36,7 +36,7 @@ void GuardedBytes::Map(size_t size) {
   void* memory = mmap(nullptr, capacity_ + kPage, PROT_READ | PROT_WRITE,
                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (memory == MAP_FAILED) {
-    std::perror("cmapsim: cannot make memory that client code writes into");
+    std::perror("cmapsim: cannot allocate an output buffer for the client");
     std::abort();
   }
   begin_ = static_cast<char*>(memory);

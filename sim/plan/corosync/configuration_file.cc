@@ -137,8 +137,8 @@ void ConfigurationFile::Read(std::string_view& text, Section& section, const std
   };
   if (depth > kDeepestSection || path.size() > kLongestSectionPath) {
     complain(lines_,
-             "is nested too deeply; expected at most 16 levels of sections with names of 255 bytes "
-             "in all, and a `}` for each `{`");
+             "is nested too deeply (at most 16 levels, and 255 bytes of section names in total); "
+             "check for a missing `}`");
     text = {};
   }
   bool is_open = true;
@@ -149,7 +149,7 @@ void ConfigurationFile::Read(std::string_view& text, Section& section, const std
     ++lines_;
     if (line.kind == ConfigurationLine::kCloses) {
       is_open = depth == 0;
-      if (is_open) complain(lines_, "closes no section; expected a `{` for each `}`");
+      if (is_open) complain(lines_, "has an unmatched `}`");
     } else if (line.kind == ConfigurationLine::kOpens) {
       section.sections.emplace_back().name = name;
       Read(text, section.sections.back(), path + name + ".", depth + 1);
@@ -162,12 +162,12 @@ void ConfigurationFile::Read(std::string_view& text, Section& section, const std
     }
   }
   if (is_open && depth > 0)
-    complain(section.first_line, "opens a section that never closes; expected a `}` for each `{`");
+    complain(section.first_line, "opens a section that is never closed; add the missing `}`");
   section.last_line = lines_;
 }
 
 ErrorOr<void> ConfigurationFile::Check(std::string_view text) {
-  if (text.size() > kLargestConfiguration) return Error("is too large; expected at most 1 MiB");
+  if (text.size() > kLargestConfiguration) return Error("the configuration is larger than 1 MiB");
   const ConfigurationFile file(text);
   return file.problem_.empty() ? ErrorOr<void>() : Error(file.problem_);
 }

@@ -49,7 +49,7 @@ struct ConfigurationLine {
 };
 
 inline constexpr std::string_view kExpectedLine =
-    "; expected `section {`, `key: value` or `}`, each on a line of its own";
+    "; expected `section {`, `key: value` or `}`, each on a separate line";
 
 class ConfigurationFile {
  public:

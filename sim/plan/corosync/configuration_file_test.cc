@@ -92,8 +92,8 @@ TEST(ConfigurationFile, RefusesAFileBeyondItsLimits) {
 TEST(ConfigurationFile, NamesTheLineOfAMistake) {
   EXPECT_TRUE(ConfigurationFile::Check("# {\r\ntotem {\r\n\ttoken: 1\r\n}"));
   const std::pair<std::string, std::string> mistakes[] = {
-      {"\ntotem {\nnodelist {\n}\n", "line 2 opens a section that never closes"},
-      {"totem {\n}\n}\n", "line 3 closes no section"},
+      {"\ntotem {\nnodelist {\n}\n", "line 2 opens a section that is never closed"},
+      {"totem {\n}\n}\n", "line 3 has an unmatched `}`"},
       {"nodelist { # id: 1\n}\n", "line 1 is \"nodelist { # id: 1\"; expected `section {`"},
       {"totem\n{\n}\n", "line 1 is \"totem\""}};
   for (const auto& [text, message] : mistakes) {

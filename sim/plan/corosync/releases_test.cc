@@ -43,7 +43,8 @@ TEST(Releases, AMistakeNamesThoseThatThereAre) {
   EXPECT_EQ(
       VersionNamed("newest", [] { return ErrorOr<std::string>(); }),
       "p:2:11: corosync \"newest\" is not simulated; " + kExpectedVersions + ", or installed");
-  EXPECT_TRUE(VersionNamed("[3.1.7]").starts_with("p:2:11: a list is out of place; expected a v"));
+  EXPECT_TRUE(
+      VersionNamed("[3.1.7]").starts_with("p:2:11: a list is not allowed here; expected a c"));
 }
 
 TEST(Releases, InstalledBecomesTheVersionThatIsFound) {
@@ -54,9 +55,9 @@ TEST(Releases, InstalledBecomesTheVersionThatIsFound) {
             "p:2:11: the installed corosync \"3.1.2\" is not simulated; " + kExpectedVersions);
   EXPECT_EQ(VersionNamed("installed", [] { return ErrorOr<std::string>(Error("none here")); }),
             "p:2:11: none here; " + kExpectedVersions);
-  EXPECT_EQ(
-      VersionNamed("installed"),
-      "p:2:11: only commands of cmapsim look for the installed corosync; " + kExpectedVersions);
+  EXPECT_EQ(VersionNamed("installed"),
+            "p:2:11: \"installed\" is supported only by cmapsim commands, not by test programs; " +
+                kExpectedVersions);
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 // Says why a text is not a duration, for the message after ParseDuration failed.
 //
-//   DurationProblem("106751d")  // "is longer than a run can be; expected at most 53375d"
-//   DurationProblem("5 weeks")  // "is not a duration; expected a number and one of ..."
+//   DurationProblem("106751d")  // "is too long; expected at most 53375d"
+//   DurationProblem("5 weeks")  // "is not a duration; expected a number and a unit ..."
 #pragma once
 
 #include <string>

@@ -123,23 +123,24 @@ Plan ReadKeyListing(std::string_view text) {
     if (listed) follows_string = listed->type == ValueType::kString;
     if (listed ? !listed->payload : IsAroundListing(line, follows_string)) continue;
     if (!listed) {
-      Fail(place,
-           Quoted(line) + " is no line of corosync-cmapctl; expected KEY (TYPE) = VALUE" +
-               (follows_string ? ", because a listing cannot hold a string of several lines" : ""));
+      Fail(place, Quoted(line) +
+                      " is not a line of corosync-cmapctl output; expected KEY (TYPE) = VALUE" +
+                      (follows_string ? " (a listing cannot contain multi-line strings)" : ""));
     }
     place.text = listed->key;
     const std::string key = ReadFirstKeyName(place, 1);
     const auto value = ListedValue(listed->type, *listed->payload);
     if (!value) {
-      Fail(place, "the value of " + key + " does not fit its type; expected a " +
-                      std::string(ValueTypeName(listed->type)) + " as corosync-cmapctl prints it");
+      Fail(place, "invalid value for " + key + "; expected a value of type " +
+                      std::string(ValueTypeName(listed->type)) +
+                      ", as printed by corosync-cmapctl");
     }
     CheckFirstValue(place, *value);
     const auto [first, is_new] = earlier.try_emplace(key, place.line, *value);
     if (is_new) keys.push_back({.key = key, .value = *value, .map = MapOfKey(key)});
     if (first->second.second == *value) continue;
-    Fail(place, "the key " + Quoted(key) + " stands here and in line " +
-                    std::to_string(first->second.first) + "; expected it once");
+    Fail(place, "duplicate key " + Quoted(key) + ", first defined on line " +
+                    std::to_string(first->second.first));
   }
   ProtectKeysOfCorosync(plan);
   return plan;
@@ -155,8 +156,8 @@ std::vector<std::string> NotesOnKeyListing(std::string_view text, std::string_vi
     if (!listed || listed->payload) continue;
     notes.push_back(AtPlace(file_name, number, 1,
                             std::string(listed->key) +
-                                " is left out, because the listing omits its binary value; "
-                                "corosync-cmapctl -b prints it"));
+                                " is ignored, because the listing omits its binary "
+                                "value; use corosync-cmapctl -b to include it"));
   }
   return notes;
 }

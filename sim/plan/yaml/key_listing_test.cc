@@ -62,8 +62,7 @@ TEST(KeyListing, DoesNotTakeTheRestOfAStringForAPrompt) {
     EXPECT_TRUE(KeysOfListing("a.a (str) = <a>\n" + rest).starts_with("l:2:1: ")) << rest;
   }
   const std::string error = KeysOfListing("a.a (str) = <a>\n\n</a>\n");
-  EXPECT_TRUE(error.starts_with("l:3:1: ") && error.ends_with("a string of several lines"))
-      << error;
+  EXPECT_TRUE(error.starts_with("l:3:1: ") && error.ends_with("multi-line strings)")) << error;
   EXPECT_EQ(KeysOfListing("east>\na.a (str) = x\nme@east:~> \na.b (u8) = 1\neast>"),
             "a.a string:\"x\"\na.b uint8:1\n");
 }
@@ -72,15 +71,16 @@ TEST(KeyListing, NamesEachLineThatItCannotLoad) {
   const auto second = [](const std::string& line) {
     return KeysOfListing("a.a (u8) = 1\n" + line);
   };
-  EXPECT_TRUE(second("a.b (u8) = 256").starts_with("l:2:1: the value of a.b does not fit"));
-  EXPECT_TRUE(second("a.b (bin) = \\x4").starts_with("l:2:1: the value of a.b does not fit"));
-  EXPECT_TRUE(second("a.b (u3").starts_with("l:2:1: \"a.b (u3\" is no line of corosync-cmapctl"));
+  EXPECT_TRUE(second("a.b (u8) = 256").starts_with("l:2:1: invalid value for a.b"));
+  EXPECT_TRUE(second("a.b (bin) = \\x4").starts_with("l:2:1: invalid value for a.b"));
   EXPECT_TRUE(
-      second("a.a (u8) = 2").starts_with("l:2:1: the key \"a.a\" stands here and in line 1"));
+      second("a.b (u3").starts_with("l:2:1: \"a.b (u3\" is not a line of corosync-cmapctl"));
+  EXPECT_TRUE(
+      second("a.a (u8) = 2").starts_with("l:2:1: duplicate key \"a.a\", first defined on line 1"));
   EXPECT_EQ(second("a.b (bin)"), "a.a uint8:1\n");
   const auto notes = NotesOnKeyListing("a.a (u8) = 1\na.b (bin)\n", "l");
   ASSERT_EQ(notes.size(), 1);
-  EXPECT_TRUE(notes[0].starts_with("l:2:1: a.b is left out")) << notes[0];
+  EXPECT_TRUE(notes[0].starts_with("l:2:1: a.b is ignored")) << notes[0];
   EXPECT_FALSE(IsKeyListing("cmapsim: 1\nkeys:\n  a.a (u8) = 1\n"));
 }
 

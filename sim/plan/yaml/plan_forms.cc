@@ -83,7 +83,7 @@ int32_t Word::Read(const YamlNode& node) const {
 }
 
 bool Null::Read(const YamlNode& node) {
-  if (!IsNull(node)) FailExpected(node, "null, the only thing to say here");
+  if (!IsNull(node)) FailExpected(node, "null");
   return true;
 }
 
@@ -94,7 +94,8 @@ bool Joined::Read(const YamlNode& node) {
 
 Nanos Timeout::Read(const YamlNode& node) {
   constexpr Nanos kLongest = Nanos{0x7fffffff} * kMillisecond;  // poll(2) takes an int
-  constexpr std::string_view kExpected = "forever, or whole milliseconds up to 2147483647ms";
+  constexpr std::string_view kExpected =
+      "forever, or a whole number of milliseconds up to 2147483647ms";
   const std::string_view text = ReadScalar(node, kExpected);
   if (text == "forever") return -1;
   const auto timeout_ns = ParseDuration(text);
@@ -106,7 +107,7 @@ Nanos Timeout::Read(const YamlNode& node) {
 
 Nanos Jump::Read(const YamlNode& node) {
   constexpr std::string_view kExpected =
-      "a duration that is not 0, forward or with a minus back, such as -1h";
+      "a non-zero duration, such as 1h to jump forward or -1h to jump back";
   std::string_view text = ReadScalar(node, kExpected);
   const bool back = text.starts_with('-');
   if (back) text.remove_prefix(1);
@@ -153,7 +154,7 @@ Word Function() {
       all->emplace_back(texts->emplace_back(FunctionOf(op)));
     return all;
   }();
-  return {"function", *names, 0, "the name of a function of libcmap, such as cmap_dispatch"};
+  return {"function", *names, 0, "the name of a libcmap function, such as cmap_dispatch"};
 }
 
 KeyPattern Pattern::Read(const YamlNode& node) {
@@ -184,7 +185,7 @@ int32_t TrackMask::Read(const YamlNode& node) {
   int32_t mask = 0;
   for (const YamlNode& child : ReadList(node, "a list of " + JoinWords(kByBit) + ", or a number")) {
     const int32_t bit = 1 << Word("event", kByBit).Read(child);
-    if (mask & bit) Fail(child, Quoted(child.text) + " stands here twice; expected it once");
+    if (mask & bit) Fail(child, "duplicate event " + Quoted(child.text));
     mask |= bit;
   }
   return mask;

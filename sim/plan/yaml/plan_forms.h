@@ -73,7 +73,9 @@ inline Word Signal() {
   return {"signal", SignalNames(), 1, "the name of a signal, such as SIGUSR1"};
 }
 // The form of the name of a function of the C library.
-inline Word Call() { return {"call", LibcCallNames(), 0, "the name of a call, such as poll"}; }
+inline Word Call() {
+  return {"call", LibcCallNames(), 0, "the name of a C library function, such as poll"};
+}
 
 // The form of the name of a function of libcmap.
 Word Function();

@@ -8,7 +8,8 @@ namespace cmapsim {
 inline namespace plan {
 namespace {
 
-constexpr std::string_view kDurationHelp = "a number and one of ns us ms s m h d, such as 250us";
+constexpr std::string_view kDurationHelp =
+    "a number and a unit (ns, us, ms, s, m, h or d), such as 250us";
 
 constexpr std::string_view kKeyNameCharacters =
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:";
@@ -21,16 +22,16 @@ constexpr std::string_view kMayBeEmpty[] = {"steps",      "faults",       "tasks
 // These fields can only say null.
 constexpr std::string_view kOnlyNull[] = {"output", "notify", "type"};
 
-std::string Describe(const YamlNode& node) {
+std::string DescribeInvalid(const YamlNode& node) {
   switch (node.kind) {
     case YamlNode::Kind::kNull:
-      return "null";
+      return "null is not allowed here";
     case YamlNode::Kind::kScalar:
-      return Quoted(node.text);
+      return "invalid value " + Quoted(node.text);
     case YamlNode::Kind::kList:
-      return "a list";
+      return "a list is not allowed here";
     case YamlNode::Kind::kMap:
-      return "a map";
+      return "a map is not allowed here";
   }
   return {};
 }
@@ -47,7 +48,7 @@ void FailUnknown(const YamlNode& node, std::string_view what, std::string_view w
 }
 
 void FailExpected(const YamlNode& node, std::string_view expected) {
-  Fail(node, Describe(node) + " is out of place; expected " + std::string(expected));
+  Fail(node, DescribeInvalid(node) + "; expected " + std::string(expected));
 }
 
 std::string_view ReadScalar(const YamlNode& node, std::string_view expected) {
@@ -76,8 +77,9 @@ Nanos ReadDuration(const YamlNode& node) {
 
 std::string ReadKey(const YamlNode& node) {
   auto key = Unescape(ReadScalar(node, "a key"));
-  if (!key) FailExpected(node, "a key whose backslashes begin \\xNN (\\x5c is a backslash)");
-  if (key->find('\0') != key->npos) FailExpected(node, "a key without zero bytes");
+  if (!key)
+    FailExpected(node, "a key that uses backslashes only in \\xNN escapes (\\x5c is a backslash)");
+  if (key->find('\0') != key->npos) FailExpected(node, "a key without null bytes");
   if (key->size() > kMaxKeySize) {
     FailExpected(node, "a key of at most " + std::to_string(kMaxKeySize) + " bytes");
   }
@@ -89,8 +91,8 @@ std::string ReadFirstKeyName(const YamlNode& node, size_t shortest) {
   std::string key = ReadKey(node);
   if (key.size() < shortest || key.size() > kLongest ||
       key.find_first_not_of(kKeyNameCharacters) != key.npos) {
-    Fail(node, "corosync cannot hold a key with the name " + Quoted(key) + "; expected " +
-                   std::to_string(shortest) + " to 255 of the characters a-z A-Z 0-9 . _ - / :");
+    Fail(node, "corosync does not accept the key name " + Quoted(key) + "; expected " +
+                   std::to_string(shortest) + " to 255 characters from a-z A-Z 0-9 . _ - / :");
   }
   return key;
 }
@@ -102,19 +104,19 @@ void CheckFirstValue(const YamlNode& node, const Value& value) {
   if (size > kLongest) {
     expected = "at most 16384 bytes";
   } else if (value.type == ValueType::kString) {
-    if (value.bytes.find('\0') < size - 1 && size > 0) expected = "a string without zero bytes";
+    if (value.bytes.find('\0') < size - 1 && size > 0) expected = "a string without null bytes";
   } else if (value.type != ValueType::kBinary && size != FixedValueSize(value.type)) {
-    expected = "as many bytes as its type has";
+    expected = "a size that matches its type";
   }
   if (expected != nullptr)
-    Fail(node, std::string("corosync cannot hold this value; expected ") + expected);
+    Fail(node, std::string("corosync does not accept this value; expected ") + expected);
 }
 
 FieldMap::FieldMap(const YamlNode& map, std::span<const std::string_view> names,
                    std::string_view what)
     : map_(map) {
   if (map.kind != YamlNode::Kind::kMap) {
-    FailExpected(map, std::string(what) + ", a map of " + JoinWords(names));
+    FailExpected(map, std::string(what) + ", which is a map with the fields " + JoinWords(names));
   }
   for (size_t i = 0; i < map.children.size(); i += 2) Add(i, names);
 }
@@ -122,20 +124,20 @@ FieldMap::FieldMap(const YamlNode& map, std::span<const std::string_view> names,
 void FieldMap::Add(size_t at, std::span<const std::string_view> names) {
   const YamlNode& name = map_.children[at];
   const YamlNode& value = map_.children[at + 1];
-  const std::string_view word = ReadScalar(name, "the name of a field");
+  const std::string_view word = ReadScalar(name, "a field name");
   const auto index = FindWord(word, names);
   if (const size_t colon = word.find(':'); !index && FindWord(word.substr(0, colon), names)) {
-    Fail(name, Quoted(word) + " lacks a blank after its colon; expected " +
+    Fail(name, "missing space after the colon in " + Quoted(word) + "; expected " +
                    Quoted(std::string(word).insert(colon + 1, " ")));
   }
   if (!index) FailUnknown(name, "field", word, names);
   if ((*this)[word] != nullptr) {
-    Fail(name, "the field " + Quoted(word) + " stands here twice; expected it once");
+    Fail(name, "duplicate field " + Quoted(word));
   }
   if (IsNull(value) && value.text.empty() && !FindWord(word, kOnlyNull)) {
     if (FindWord(word, kMayBeEmpty)) return;
-    Fail(name, "there is nothing after the field " + Quoted(word) +
-                   "; expected its value, or null if NULL is meant");
+    Fail(name,
+         "the field " + Quoted(word) + " has no value; add one, or write null for a null pointer");
   }
   found_.push_back(at);
 }
@@ -149,7 +151,7 @@ const YamlNode* FieldMap::operator[](std::string_view name) const {
 
 const YamlNode& FieldMap::Needed(std::string_view name) const {
   if (const YamlNode* value = (*this)[name]) return *value;
-  Fail(map_, "the field " + Quoted(name) + " is missing; expected it in this map");
+  Fail(map_, "missing field " + Quoted(name));
 }
 
 }  // namespace plan

@@ -37,7 +37,7 @@ void ReadOccurrenceFields(const FieldMap& fields, Fault& fault) {
   for (const std::string_view name : {"nth", "from", "one_in"}) {
     const YamlNode* node = fields[name];
     if (node == nullptr) continue;
-    if (said != nullptr) Fail(fields.Name(name), "expected only one of nth, from and one_in");
+    if (said != nullptr) Fail(fields.Name(name), "nth, from and one_in are mutually exclusive");
     said = node;
     if (name == "nth") fault.nth = ReadNumber<int64_t>(*node, 0);
     if (name == "from") fault.from = ReadNumber<int64_t>(*node, 1);
@@ -49,14 +49,13 @@ void ReadProcess(const FieldMap& fields, Fault& fault) {
   const YamlNode* const node = fields["process"];
   if (node == nullptr) return;
   if (!RowOf(fault.kind).OfHost()) {
-    Fail(fields.Name("process"),
-         FaultName(fault) +
-             " counts what all processes ask; expected process with host.* or "
-             "libcmap.* faults");
+    Fail(fields.Name("process"), FaultName(fault) +
+                                     " counts the requests of all processes; the field \"process\" "
+                                     "is allowed only with host.* and libcmap.* faults");
   }
   constexpr std::string_view kExpected =
-      "the name of a program without its directory, such as corosync-cmapctl: up to 31 letters, "
-      "digits and . _ + -";
+      "a program name without a directory, such as corosync-cmapctl (up to 31 letters, digits and "
+      ". _ + -)";
   const std::string_view name = ReadScalar(*node, kExpected);
   if (name.empty() || name.size() >= fault.process.size() ||
       !std::all_of(name.begin(), name.end(), &FitsProgramName)) {
@@ -68,10 +67,10 @@ void ReadProcess(const FieldMap& fields, Fault& fault) {
 void CheckLibcmapFault(const FieldMap& fields, const Fault& fault) {
   const bool has_key = (FieldsOf(fault.function, Actor::kClient).takes & Bit(StepField::kKey)) != 0;
   if (fields["key"] != nullptr && !has_key) {
-    Fail(fields.Name("key"), FunctionOf(fault.function) +
-                                 " takes no key; expected a key only for a function that gets, "
-                                 "sets, deletes, increments or decrements one, and for "
-                                 "cmap_iter_init and cmap_track_add");
+    Fail(fields.Name("key"),
+         FunctionOf(fault.function) +
+             " has no key argument; a key can be given only for cmap_iter_init, cmap_track_add, "
+             "and functions that get, set, delete, increment or decrement a key");
   }
   constexpr int kOk = 1;  // in cs_error_t
   if (fault.kind == FaultKind::kLibcmapError && fault.number <= kOk)
@@ -96,8 +95,8 @@ Fault ReadFault(const YamlNode& node) {
     const std::string_view word = FaultFieldNames()[i];
     if (!row.Takes(field)) {
       if (fields[word] == nullptr) continue;
-      Fail(fields.Name(word), name.text + " takes no field " + Quoted(word) + "; expected one of " +
-                                  FieldNamesTakenBy(row));
+      Fail(fields.Name(word), name.text + " does not accept the field " + Quoted(word) +
+                                  "; expected one of " + FieldNamesTakenBy(row));
     }
     if (IsOptional(field) && fields[word] == nullptr) continue;
     VisitField(field, fault, [&]<typename T>(T& member, const auto& form) {

@@ -69,7 +69,7 @@ Value PlanReader::ReadValue(const YamlNode& node) {
   if (!value) Fail(node, Quoted(node.text) + " " + ValueProblem(node.text));
   values_size_ += value->bytes.size();
   if (values_size_ > kMaxPlanValuesSize) {
-    Fail(node, "the values so far are too long together; expected at most " +
+    Fail(node, "the total size of the plan's values is too large; expected at most " +
                    std::to_string(kMaxPlanValuesSize) + " bytes");
   }
   return *std::move(value);
@@ -80,15 +80,16 @@ void PlanReader::ReadMember(const YamlNode& node, form::Own, std::optional<Value
 }
 
 void CheckValue(const YamlNode& node, const Step& step) {
-  if (!step.value && IsOtherStep(step)) FailExpected(node, "a value, from others");
+  if (!step.value && IsOtherStep(step))
+    FailExpected(node, "a value, because only the client can pass NULL");
   const auto type = TypeSetBy(step.op);
   if (!type) return;
   if (*type == ValueType::kString) {
     if (step.value && !FitsTypedSetter(*type, *step.value)) {
-      FailExpected(node, "a value of type string without zero bytes, or null");
+      FailExpected(node, "a value of type string without null bytes, or null");
     }
   } else if (!step.value || !FitsTypedSetter(*type, *step.value)) {
-    FailExpected(node, "a value of type " + std::string(ValueTypeName(*type)) + " and its size");
+    FailExpected(node, "a valid " + std::string(ValueTypeName(*type)) + " value");
   }
 }
 
@@ -108,8 +109,9 @@ FirstKey PlanReader::ReadFirstKey(const YamlNode& node, CorosyncRelease release,
   const YamlNode* const read_only = fields["read_only"];
   first.read_only = read_only != nullptr ? ReadBool(*read_only) : is_protected && !is_added;
   if (read_only != nullptr && !first.read_only && is_protected && is_added) {
-    Fail(*read_only, "a fresh corosync keeps " + first.key +
-                         " read-only; expected it under \"keys\", or no `read_only: false`");
+    Fail(*read_only, first.key +
+                         " is read-only in corosync, and \"added_keys\" cannot make it writable; "
+                         "list it under \"keys\", or remove `read_only: false`");
   }
   return first;
 }
@@ -121,8 +123,8 @@ void RefuseTwoValues(const YamlNode& list, const std::vector<FirstKey>& keys) {
   for (size_t i = 0; i < keys.size(); ++i) {
     const size_t first = places.try_emplace({keys[i].map, keys[i].key}, i).first->second;
     if (keys[first] == keys[i]) continue;
-    Fail(list.children[i], "the key " + Quoted(keys[i].key) + " stands here and in line " +
-                               std::to_string(list.children[first].line) + "; expected it once");
+    Fail(list.children[i], "duplicate key " + Quoted(keys[i].key) + ", first defined on line " +
+                               std::to_string(list.children[first].line));
   }
 }
 
@@ -156,7 +158,7 @@ std::vector<Step> PlanReader::ReadSteps(const YamlNode& node) {
   std::vector<Step> steps;
   for (const YamlNode& child : ReadList(node, "a list of steps")) {
     if (++step_count_ > kMaxSteps) {
-      Fail(child, "one step too many; expected at most " + std::to_string(kMaxSteps));
+      Fail(child, "too many steps; expected at most " + std::to_string(kMaxSteps));
     }
     steps.push_back(ReadStep(child));
   }
@@ -194,7 +196,7 @@ void CheckActor(const YamlNode& node, Step& step) {
   for (size_t i = 0; i < OpNames().size(); ++i) {
     if (may(static_cast<Op>(i))) names.push_back(OpNames()[i]);
   }
-  Fail(node, (by == Actor::kPeer ? "a peer cannot " : "the service cannot ") +
+  Fail(node, (by == Actor::kPeer ? "a peer cannot perform " : "the service cannot perform ") +
                  std::string(OpName(step.op)) + "; expected one of " + JoinWords(names));
 }
 
@@ -222,8 +224,8 @@ Step PlanReader::ReadStep(const YamlNode& node) {
     if (value == nullptr) continue;
     if (!(of_op.takes >> i & 1)) {
       Fail(fields.Name(name), std::string(PossessiveOfActor(step.by)) + op_node.text +
-                                  " takes no field " + Quoted(name) + "; expected one of " +
-                                  NamesOfFields(of_op.takes));
+                                  " does not accept the field " + Quoted(name) +
+                                  "; expected one of " + NamesOfFields(of_op.takes));
     }
     if (value != by) ReadStepField(static_cast<StepField>(i), *value, step);
   }
@@ -240,7 +242,7 @@ void PlanReader::ReadStepField(StepField field, const YamlNode& node, Step& step
   if (field == StepField::kBy) CheckActor(node, step);
   if (field == StepField::kValue) CheckValue(node, step);
   if (field == StepField::kKey && !step.key && IsOtherStep(step)) {
-    FailExpected(node, "a key, from others");
+    FailExpected(node, "a key, because only the client can pass NULL");
   }
   if (field == StepField::kTask) {
     (step.op == Op::kStart ? starts_ : joins_).push_back({step.task, reading_task_, &node});
@@ -250,7 +252,7 @@ void PlanReader::ReadStepField(StepField field, const YamlNode& node, Step& step
 void PlanReader::ReadMember(const YamlNode& node, form::Own, std::vector<Reaction>& reactions) {
   static constexpr std::string_view kNames[] = {"nth", "steps"};
   if (++depth_ > kMaxReactionDepth) {
-    Fail(node, "reactions nest too deep here; expected at most " +
+    Fail(node, "reactions are nested too deeply; expected at most " +
                    std::to_string(kMaxReactionDepth) + " levels");
   }
   for (const YamlNode& child : ReadList(node, "a list of reactions")) {
@@ -269,8 +271,7 @@ Task PlanReader::ReadTask(const YamlNode& node) {
   task.task = ReadNumber<int32_t>(fields.Needed("task"), 1, kMaxTask);
   for (const TaskMention& other : tasks_) {
     if (other.task == task.task) {
-      Fail(fields.Needed("task"),
-           "task " + std::to_string(task.task) + " stands here twice; expected every number once");
+      Fail(fields.Needed("task"), "duplicate task number " + std::to_string(task.task));
     }
   }
   tasks_.push_back({task.task, 0, &fields.Needed("task")});
@@ -327,14 +328,13 @@ void PlanReader::CheckTasks(const Plan& plan) const {
   for (const Task& task : plan.tasks) there[static_cast<size_t>(task.task)] = true;
   const auto expect_there = [&there](const TaskMention& at) {
     if (there[static_cast<size_t>(at.task)]) return;
-    Fail(*at.place,
-         "there is no task " + std::to_string(at.task) + "; expected one of those under \"tasks\"");
+    Fail(*at.place, "there is no task " + std::to_string(at.task) + "; define it under \"tasks\"");
   };
   for (const TaskMention& at : joins_) expect_there(at);
   for (const TaskMention& at : starts_) {
     expect_there(at);
     if (std::exchange(named[static_cast<size_t>(at.task)], true)) {
-      Fail(*at.place, "task " + std::to_string(at.task) + " is started twice; expected once");
+      Fail(*at.place, "task " + std::to_string(at.task) + " is started more than once");
     }
   }
   for (size_t round = 0; round < starts_.size(); ++round) {
@@ -344,9 +344,9 @@ void PlanReader::CheckTasks(const Plan& plan) const {
   }
   for (const TaskMention& at : tasks_) {
     if (begun[static_cast<size_t>(at.task)]) continue;
-    Fail(*at.place, "task " + std::to_string(at.task) +
-                        " never starts; expected a step {op: start, task: " +
-                        std::to_string(at.task) + "} in the first task or in one that starts");
+    Fail(*at.place,
+         "task " + std::to_string(at.task) + " is never started; add the step {op: start, task: " +
+             std::to_string(at.task) + "} to the top-level steps, or to a task that is started");
   }
 }
 
@@ -354,14 +354,16 @@ CorosyncRelease ReadRelease(const YamlNode& node, InstalledVersion installed) {
   std::vector<std::string_view> versions;
   for (const ReleaseRow& row : ReleaseTable()) versions.push_back(row.version);
   const std::string expected = "one of " + JoinWords(versions);
-  const std::string_view word = ReadScalar(node, "a version of corosync, " + expected);
+  const std::string_view word = ReadScalar(node, "a corosync version, " + expected);
   if (const auto release = FindRelease(word)) return *release;
   if (word != "installed") {
     Fail(node, "corosync " + Quoted(word) + " is not simulated; expected " + expected +
                    (installed != nullptr ? ", or installed" : ""));
   }
   if (installed == nullptr) {
-    Fail(node, "only commands of cmapsim look for the installed corosync; expected " + expected);
+    Fail(node,
+         "\"installed\" is supported only by cmapsim commands, not by test programs; expected " +
+             expected);
   }
   const auto found = installed();
   if (!found) Fail(node, found.error() + "; expected " + expected);
@@ -374,9 +376,9 @@ std::vector<std::string> ReadRemovedKeys(const YamlNode& node, const std::vector
   std::set<std::string_view> added_names;
   for (const FirstKey& first : added) added_names.insert(first.key);
   std::vector<std::string> names;
-  for (const YamlNode& child : ReadList(node, "a list of keys' names")) {
+  for (const YamlNode& child : ReadList(node, "a list of key names")) {
     if (added_names.contains(names.emplace_back(ReadFirstKeyName(child, 1))))
-      Fail(child, Quoted(names.back()) + " is also in \"added_keys\"; expected it in one list");
+      Fail(child, Quoted(names.back()) + " is in both \"added_keys\" and \"removed_keys\"");
   }
   return names;
 }
@@ -388,8 +390,8 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed, bool is_
       "added_keys", "corosync", "removed_keys", "watch_process", "generated"};
   const FieldMap fields(root, kNames, "a plan");
   const YamlNode& format = fields.Needed("cmapsim");
-  if (ReadScalar(format, "1, the format of plans") != "1") {
-    FailExpected(format, "1, the only format of plans there is");
+  if (ReadScalar(format, "1, the version of the plan format") != "1") {
+    FailExpected(format, "1, the only supported version of the plan format");
   }
   Plan plan;
   plan.generated = is_finding;
@@ -401,23 +403,22 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed, bool is_
   if (const YamlNode* node = fields["corosync"]) plan.corosync = ReadRelease(*node, installed);
   if (const YamlNode* node = fields["horizon"]) {
     plan.horizon_ns = ReadDuration(*node);
-    if (plan.horizon_ns == 0) FailExpected(*node, "a horizon of more than 0");
+    if (plan.horizon_ns == 0) FailExpected(*node, "a duration greater than 0");
   }
   if (const YamlNode* node = fields["keys"])
     plan.keys = ReadFirstKeys(*node, plan.corosync, /*is_added=*/false);
   if (const YamlNode* node = fields["added_keys"]) {
     if (plan.keys) {
       Fail(fields.Name("added_keys"),
-           "\"added_keys\" are added to those of a fresh corosync, and \"keys\" stand in their "
-           "place; expected one of the two");
+           "\"added_keys\" cannot be combined with \"keys\", which replaces all the default keys");
     }
     plan.added_keys = ReadFirstKeys(*node, plan.corosync, /*is_added=*/true);
   }
   if (const YamlNode* node = fields["removed_keys"]) {
     if (plan.keys) {
-      Fail(fields.Name("removed_keys"),
-           "\"removed_keys\" are removed from those of a fresh corosync, and \"keys\" stand in "
-           "their place; expected one of the two");
+      Fail(
+          fields.Name("removed_keys"),
+          "\"removed_keys\" cannot be combined with \"keys\", which replaces all the default keys");
     }
     plan.removed_keys = ReadRemovedKeys(*node, plan.added_keys);
   }
@@ -454,7 +455,7 @@ bool BeginsAsFinding(std::string_view text) {
 ErrorOr<Plan> ParsePlan(std::string_view text, std::string_view file_name,
                         InstalledVersion installed) {
   if (text.size() > kMaxPlanTextSize) {
-    return Error(AtPlace(file_name, 1, 1, "the plan is longer than 8 MiB"));
+    return Error(AtPlace(file_name, 1, 1, "the plan is larger than 8 MiB"));
   }
   const bool is_listing = IsKeyListing(text);
   try {

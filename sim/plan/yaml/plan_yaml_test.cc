@@ -85,7 +85,7 @@ TEST(PlanText, SaysHowFarAReadingMovesTheClock) {
   EXPECT_EQ(ParsePlan("cmapsim: 1\nclock: {reading: 0}", "p")->clock_reading_ns, 0);
   EXPECT_EQ(ParsePlan("cmapsim: 1", "p")->clock_reading_ns, std::nullopt);
   EXPECT_EQ(ParsePlan("cmapsim: 1\nclock: {reading: 2s}", "p").error(),
-            "p:2:18: \"2s\" is out of place; expected a duration of at most 1s");
+            "p:2:18: invalid value \"2s\"; expected a duration of at most 1s");
   EXPECT_TRUE(ParsePlan("cmapsim: 1\nclock: {reading: -1ns}", "p").error().starts_with("p:2:18: "));
   EXPECT_TRUE(ParsePlan("cmapsim: 1\nclock: 1ns", "p").error().starts_with("p:2:8: "));
 }
@@ -158,7 +158,7 @@ TEST(StepText, PollsForMillisecondsOrForEver) {
   EXPECT_EQ(StepOf("{op: poll, timeout: forever}").duration_ns, -1);
   EXPECT_EQ(StepOf("{op: poll, timeout: 5s}").duration_ns, 5 * kSecond);
   EXPECT_EQ(ErrorOfStep("{op: poll, timeout: 1us}"),
-            "21: \"1us\" is out of place; expected forever, or whole milliseconds up to "
+            "21: invalid value \"1us\"; expected forever, or a whole number of milliseconds up to "
             "2147483647ms");
   EXPECT_NE(ErrorOfStep("{op: poll, timeout: 25d}"), "no error");
 }
@@ -175,7 +175,7 @@ TEST(StepText, ReactionsNestFourDeep) {
   const Step step = StepOf(nested(4));
   EXPECT_EQ(step.on_callback.at(0).nth, 1);
   EXPECT_EQ(step.on_callback.at(0).steps.at(0).id, 1);
-  EXPECT_NE(ErrorOfStep(nested(5)).find("reactions nest too deep"), std::string::npos);
+  EXPECT_NE(ErrorOfStep(nested(5)).find("nested too deeply"), std::string::npos);
 }
 
 TEST(StepMistake, IsNamedWithItsPlaceAndTheNearestWord) {
@@ -195,19 +195,19 @@ TEST(StepMistake, IsNamedWithItsPlaceAndTheNearestWord) {
 
 TEST(StepMistake, IsAFieldThatTheOperationDoesNotTake) {
   EXPECT_EQ(ErrorOfStep("{op: sleep, duration: 1s, key: a}"),
-            "27: sleep takes no field \"key\"; expected one of by, duration, optional");
+            "27: sleep does not accept the field \"key\"; expected one of by, duration, optional");
   EXPECT_EQ(ErrorOfStep("{op: set, by: peer, key: a, value: unset, connection: 1}"),
-            "43: a peer's set takes no field \"connection\"; expected one of by, "
+            "43: a peer's set does not accept the field \"connection\"; expected one of by, "
             "peer, after, key, value, optional");
   EXPECT_NE(ErrorOfStep("{op: set, after: 1s, key: a, value: unset}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: service, by: peer, action: kill}"), "no error");
-  EXPECT_EQ(ErrorOfStep("{op: track_add, by: peer, key: a}"),
-            "21: a peer cannot track_add; expected one of initialize, initialize_map, finalize, "
-            "set, get, delete, inc, dec");
+  EXPECT_EQ(
+      ErrorOfStep("{op: track_add, by: peer, key: a}"),
+      "21: a peer cannot perform track_add; expected one of initialize, initialize_map, finalize, "
+      "set, get, delete, inc, dec");
   EXPECT_EQ(ErrorOfStep("{op: get, by: service, key: a}"),
-            "15: the service cannot get; expected one of set, delete, inc, dec");
-  EXPECT_EQ(ErrorOfStep("{op: reload, by: peer}"),
-            "18: \"peer\" is out of place; expected service");
+            "15: the service cannot perform get; expected one of set, delete, inc, dec");
+  EXPECT_EQ(ErrorOfStep("{op: reload, by: peer}"), "18: invalid value \"peer\"; expected service");
 }
 
 TEST(DurationProblem, SaysWhyATextIsNotADuration) {
@@ -219,32 +219,29 @@ TEST(DurationProblem, SaysWhyATextIsNotADuration) {
 }
 
 TEST(StepMistake, IsAFieldThatIsMissingOrStandsTwice) {
-  EXPECT_EQ(ErrorOfStep("{op: set, key: a}"),
-            "1: the field \"value\" is missing; expected it in this map");
-  EXPECT_EQ(ErrorOfStep("{key: a}"), "1: the field \"op\" is missing; expected it in this map");
-  EXPECT_EQ(ErrorOfStep("{op: get, key: a, key: b}"),
-            "19: the field \"key\" stands here twice; expected it once");
+  EXPECT_EQ(ErrorOfStep("{op: set, key: a}"), "1: missing field \"value\"");
+  EXPECT_EQ(ErrorOfStep("{key: a}"), "1: missing field \"op\"");
+  EXPECT_EQ(ErrorOfStep("{op: get, key: a, key: b}"), "19: duplicate field \"key\"");
   EXPECT_EQ(ErrorOfStep("{op: track_add, key: a, track: [add, add]}"),
-            "38: \"add\" stands here twice; expected it once");
+            "38: duplicate event \"add\"");
 }
 
 TEST(StepMistake, IsANumberOutOfRange) {
   EXPECT_EQ(ErrorOfStep("{op: finalize, connection: 1024}"),
-            "28: \"1024\" is out of place; expected a number from 0 to 1023");
+            "28: invalid value \"1024\"; expected a number from 0 to 1023");
   EXPECT_NE(ErrorOfStep("{op: finalize, connection: -1}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: finalize, handle: 0x10000000000000000}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: get, key: a, buffer: 16777217}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: dispatch, mode: 2147483648}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: get, key: a, value_len: -1}"), "no error");
-  EXPECT_EQ(ErrorOfStep("{op: iter_next, value_len: 4}"),
-            "28: \"4\" is out of place; expected null, the only thing to say here");
+  EXPECT_EQ(ErrorOfStep("{op: iter_next, value_len: 4}"), "28: invalid value \"4\"; expected null");
   EXPECT_NE(ErrorOfStep("{op: get, key: a, type: uint8}"), "no error");
 }
 
 TEST(StepMistake, IsAnInvalidKeyOrValue) {
   EXPECT_EQ(ErrorOfStep("{op: get, key: 'a\\b'}"),
-            "16: \"a\\b\" is out of place; expected a key whose backslashes begin \\xNN (\\x5c is "
-            "a backslash)");
+            "16: invalid value \"a\\b\"; expected a key that uses backslashes only in \\xNN "
+            "escapes (\\x5c is a backslash)");
   EXPECT_NE(ErrorOfStep("{op: get, key: 'a\\x00'}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: get, key: " + std::string(4097, 'a') + "}"), "no error");
   EXPECT_EQ(ErrorOfStep("{op: get, key: " + std::string(4096, 'a') + "}"), "no error");
@@ -255,18 +252,19 @@ TEST(StepMistake, IsAnInvalidKeyOrValue) {
 
 TEST(StepMistake, IsAShortcutsValueOfAnotherType) {
   EXPECT_EQ(ErrorOfStep("{op: set_uint8, key: a, value: int8:1}"),
-            "32: \"int8:1\" is out of place; expected a value of type uint8 and its size");
+            "32: invalid value \"int8:1\"; expected a valid uint8 value");
   EXPECT_EQ(ErrorOfStep("{op: set_double, key: a, value: null}"),
-            "33: null is out of place; expected a value of type double and its size");
+            "33: null is not allowed here; expected a valid double value");
   EXPECT_EQ(ErrorOfStep("{op: set_string, key: a, value: 'string:\"a\\x00b\"'}").substr(0, 4),
             "33: ");
   EXPECT_EQ(ErrorOfStep("{op: set_string, key: a, value: binary:00}"),
-            "33: \"binary:00\" is out of place; expected a value of type string without zero "
-            "bytes, or null");
+            "33: invalid value \"binary:00\"; expected a value of type string without null bytes, "
+            "or null");
   EXPECT_NE(ErrorOfStep("{op: set_uint16, key: a, value: uint16!00}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: set_uint16, by: peer, key: a, value: uint16:1}"), "no error");
   EXPECT_EQ(ErrorOfStep("{op: get_int8, key: a, buffer: 1}"),
-            "24: get_int8 takes no field \"buffer\"; expected one of by, connection, handle, key, "
+            "24: get_int8 does not accept the field \"buffer\"; expected one of by, connection, "
+            "handle, key, "
             "output, optional");
   EXPECT_EQ(StepOf("{op: set_string, key: a, value: null}").value, std::nullopt);
   EXPECT_EQ(StepOf("{op: set_uint8, key: null, value: uint8:7}").value,
@@ -275,9 +273,10 @@ TEST(StepMistake, IsAShortcutsValueOfAnotherType) {
 }
 
 TEST(PlanMistake, IsNamedWithItsPlace) {
-  EXPECT_EQ(ErrorOf("seed: 1"), "p:1:1: the field \"cmapsim\" is missing; expected it in this map");
-  EXPECT_EQ(ErrorOf("cmapsim: 2"),
-            "p:1:10: \"2\" is out of place; expected 1, the only format of plans there is");
+  EXPECT_EQ(ErrorOf("seed: 1"), "p:1:1: missing field \"cmapsim\"");
+  EXPECT_EQ(
+      ErrorOf("cmapsim: 2"),
+      "p:1:10: invalid value \"2\"; expected 1, the only supported version of the plan format");
   EXPECT_EQ(ErrorOf("cmapsim: 1\nsed: 7"), "p:2:1: unknown field \"sed\"; did you mean \"seed\"?");
   EXPECT_EQ(ErrorOf("cmapsim: 1\ntransport: tcp"),
             "p:2:12: unknown transport \"tcp\"; expected one of shm, socket");
@@ -294,12 +293,11 @@ std::string ErrorOfFault(std::string_view fault) {
 TEST(FaultMistake, IsNamedWithItsPlace) {
   EXPECT_EQ(ErrorOfFault("{fault: service.reply.dely, delay: 1s}"),
             "p:2:18: unknown fault \"service.reply.dely\"; did you mean \"service.reply.delay\"?");
-  EXPECT_EQ(ErrorOfFault("{fault: service.reply.delay}"),
-            "p:2:10: the field \"delay\" is missing; expected it in this map");
-  EXPECT_EQ(
-      ErrorOfFault("{fault: service.process.kill, delay: 1s}"),
-      "p:2:40: service.process.kill takes no field \"delay\"; expected one of fault, nth, from, "
-      "one_in, optional");
+  EXPECT_EQ(ErrorOfFault("{fault: service.reply.delay}"), "p:2:10: missing field \"delay\"");
+  EXPECT_EQ(ErrorOfFault("{fault: service.process.kill, delay: 1s}"),
+            "p:2:40: service.process.kill does not accept the field \"delay\"; expected one of "
+            "fault, nth, from, "
+            "one_in, optional");
   EXPECT_NE(ErrorOfFault("{fault: service.process.kill, nth: -1}"), "no error");
 }
 
@@ -314,7 +312,7 @@ TEST(FaultMistake, IsAnUnknownCallOrErrno) {
   EXPECT_EQ(ErrorOfFault("{fault: host.signal, signal: SIGUSR}").substr(0, 22),
             "p:2:39: unknown signal");
   EXPECT_EQ(ErrorOfFault("{fault: host.poll.errno, errno: EINTR, nth: 2, one_in: 3}"),
-            "p:2:57: expected only one of nth, from and one_in");
+            "p:2:57: nth, from and one_in are mutually exclusive");
   EXPECT_NE(ErrorOfFault("{fault: host.poll.errno, errno: EINTR, from: 0}"), "no error");
   EXPECT_NE(ErrorOfFault("{fault: host.clock.jump, jump: 0s}"), "no error");
   EXPECT_EQ(ErrorOfFault("{fault: host.clock.jump, jump: -2h}"), "no error");
@@ -325,31 +323,30 @@ TEST(TaskMistake, IsATaskThatNeverStartsOrDoesNotExist) {
   constexpr std::string_view kTask = "tasks: [{task: 1, steps: [{op: sleep, duration: 1s}]}]\n";
   const auto error = [](const std::string& text) { return ErrorOf("cmapsim: 1\n" + text); };
   EXPECT_EQ(error("steps: [{op: start, task: 1}]\n" + std::string(kTask)), "no error");
-  EXPECT_EQ(
-      error(std::string(kTask)),
-      "p:2:16: task 1 never starts; expected a step {op: start, task: 1} in the first task or "
-      "in one that starts");
+  EXPECT_EQ(error(std::string(kTask)),
+            "p:2:16: task 1 is never started; add the step {op: start, task: 1} to the top-level "
+            "steps, or to a task that is started");
   // Here only task 1 starts task 1, so it never starts.
-  EXPECT_EQ(error("tasks: [{task: 1, steps: [{op: start, task: 1}]}]").substr(0, 29),
-            "p:2:16: task 1 never starts; ");
-  EXPECT_EQ(error("steps: [{op: start, task: 2}]").substr(0, 30), "p:2:27: there is no task 2; ex");
-  EXPECT_EQ(error("steps: [{op: join, task: 2}]").substr(0, 30), "p:2:26: there is no task 2; ex");
+  EXPECT_EQ(error("tasks: [{task: 1, steps: [{op: start, task: 1}]}]").substr(0, 33),
+            "p:2:16: task 1 is never started; ");
+  EXPECT_EQ(error("steps: [{op: start, task: 2}]").substr(0, 30), "p:2:27: there is no task 2; de");
+  EXPECT_EQ(error("steps: [{op: join, task: 2}]").substr(0, 30), "p:2:26: there is no task 2; de");
   EXPECT_EQ(error("steps: [{op: start, task: 1}, {op: start, task: 1}]\n" + std::string(kTask)),
-            "p:2:49: task 1 is started twice; expected once");
+            "p:2:49: task 1 is started more than once");
   EXPECT_NE(error("steps: [{op: start, task: 0}]"), "no error");
   EXPECT_NE(error("schedule: {switches: [{at: 0, task: 1}]}"), "no error");
 }
 
 TEST(PlanLimits, RefuseTextsThatAreTooLong) {
   EXPECT_EQ(ErrorOf(std::string(kMaxPlanTextSize + 1, ' ')),
-            "p:1:1: the plan is longer than 8 MiB");
+            "p:1:1: the plan is larger than 8 MiB");
   std::string steps = "cmapsim: 1\nsteps: [";
   for (int i = 0; i <= kMaxSteps; ++i) steps += "{op: sleep, duration: 0},";
-  EXPECT_NE(ErrorOf(steps + "]").find("one step too many; expected at most 100000"),
+  EXPECT_NE(ErrorOf(steps + "]").find("too many steps; expected at most 100000"),
             std::string::npos);
   std::string values = "cmapsim: 1\nsteps: [";
   for (int i = 0; i < 5; ++i) values += "{op: set, key: a, value: binary:61*16777216},";
-  EXPECT_NE(ErrorOf(values + "]").find("too long together"), std::string::npos);
+  EXPECT_NE(ErrorOf(values + "]").find("values is too large"), std::string::npos);
 }
 
 TEST(PlanYaml, RefusesFirstKeysThatNoCorosyncCouldHold) {
@@ -361,7 +358,7 @@ TEST(PlanYaml, RefusesFirstKeysThatNoCorosyncCouldHold) {
       const auto plan = ParsePlan("cmapsim: 1\n" + list + ":\n  - {key: " + key + "}", "p");
       ASSERT_FALSE(plan) << key;
       EXPECT_TRUE(plan.error().starts_with("p:3:")) << plan.error();
-      EXPECT_NE(plan.error().find("corosync cannot hold"), std::string::npos) << plan.error();
+      EXPECT_NE(plan.error().find("corosync does not accept"), std::string::npos) << plan.error();
     }
   }
   EXPECT_TRUE(ParsePlan("cmapsim: 1\nkeys: [{key: 'aZ0._-/:', value: binary:61*16384}]", "p"));

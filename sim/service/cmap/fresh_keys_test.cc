@@ -52,8 +52,8 @@ TEST(RemovedKeys, ContradictNeitherOfTheOtherLists) {
         "cmapsim: 1\n" + list + ": [{key: a.b, value: uint8:1}]\nremoved_keys: [a.b]\n", "plan");
     return plan ? "none" : plan.error();
   };
-  EXPECT_TRUE(problem("keys").starts_with("plan:3:1: \"removed_keys\" are")) << problem("keys");
-  EXPECT_TRUE(problem("added_keys").starts_with("plan:3:16: \"a.b\" is also"))
+  EXPECT_TRUE(problem("keys").starts_with("plan:3:1: \"removed_keys\" cannot")) << problem("keys");
+  EXPECT_TRUE(problem("added_keys").starts_with("plan:3:16: \"a.b\" is in both"))
       << problem("added_keys");
 }
 
