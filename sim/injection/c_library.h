@@ -57,7 +57,8 @@ inline namespace injection {
 // such as epoll_pwait2 before glibc 2.35, and programs that run with it do not call them.
 [[nodiscard]] inline void* FindNext(const char* name) {
   void (*const lacking)() = [] {
-    std::fputs("cmapsim: a function was called that this C library lacks\n", stderr);
+    std::fputs("cmapsim: the program called a function that this C library does not provide\n",
+               stderr);
     std::abort();
   };
   void* const function = dlsym(RTLD_NEXT, name);

@@ -149,7 +149,7 @@ cs_error_t WatchHandle(Op function, Real real, cmap_handle_t handle, auto... /*o
   TheProgram().Note(std::string(is_closed ? "misused closed " : "misused unknown ") +
                     std::to_string(call) + " " + g_world_client->program.name.data() +
                     " calls cmap_" + std::string(OpName(function)) + " with a handle that " +
-                    (is_closed ? "it has finalized" : "no cmap_initialize has returned to it") +
+                    (is_closed ? "it has already finalized" : "cmap_initialize never returned") +
                     ", and gets CS_ERR_BAD_HANDLE\n");
   return result;
 }

@@ -46,7 +46,7 @@ ErrorOr<void> FinishCheckpoint(const std::string& directory, WorldMemory& memory
   // Check first, because a write beyond RLIMIT_FSIZE would kill this process with SIGXFSZ.
   if (rlimit size = {}; getrlimit(RLIMIT_FSIZE, &size) != 0 ||
                         size.rlim_cur < static_cast<rlim_t>(end) + kLargestCheckpoint) {
-    return Error("the limit on the size of files is too low");
+    return Error("the file size limit (ulimit -f) is too low");
   }
   memory.checkpoint.directory_at = static_cast<uint64_t>(end);
   return WriteArchive(directory, checkpoint);

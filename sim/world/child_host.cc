@@ -94,7 +94,7 @@ ErrorOr<void> ChildHost::Prepare() {
 ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {
   std::array<int, 2> ends = {-1, input_};
   if (has_keeper() && socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
-    return SystemError("cannot make a socket pair");
+    return SystemError("cannot create a socket pair");
   }
   if (end_ >= 0) close(end_);  // left over from the previous world
   end_ = MoveAboveWorldDescriptors(ends[0]);

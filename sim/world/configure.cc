@@ -73,7 +73,7 @@ ErrorOr<void> PutFiles(const WorldSpec& spec, const std::string& directory, Worl
   config.tracks_syncs = spec.files.tracks_syncs;
   if (config.tracks_syncs) {
     const std::string synced = directory + std::string(kSyncedName);
-    if (mkdir(synced.c_str(), 0) != 0) return SystemError("making " + synced);
+    if (mkdir(synced.c_str(), 0) != 0) return SystemError("creating " + synced);
     chmod(synced.c_str(), S_ISVTX | S_IRWXU | S_IWGRP | S_IXGRP | S_IWOTH | S_IXOTH);
   }
   return spec.files.earlier.empty() ? ErrorOr<void>() : LinkFiles(spec.files.earlier, directory);

@@ -12,13 +12,13 @@ ErrorOr<std::string> ReadVariable(const std::string& text) {
   const size_t end = text.find('=');
   const std::string name = text.substr(0, end);
   if (name.empty()) {
-    return Error("--env=" + text + ": has no name; expected NAME=VALUE, or NAME alone");
+    return Error("--env=" + text + ": missing variable name; expected NAME=VALUE or NAME");
   }
   if (end != text.npos) return text;
   const char* const value = std::getenv(name.c_str());
   if (value != nullptr) return name + "=" + value;
   return Error("--env=" + text + ": " + Quoted(name) +
-               " is not set here; expected NAME=VALUE, or the name of a variable that is");
+               " is not set in the environment; set it, or use NAME=VALUE");
 }
 
 std::vector<std::string> ProgramEnvironment(const std::vector<std::string>& added) {

@@ -55,12 +55,11 @@ std::string UnknownCall(const WorldMemory& world, CallNamer name) {
   const std::string program = At(world, world.scheduler.running).program.data();
   if (world.end.detail < 0) {
     return program +
-           ": makes a system call by the kernel's 32-bit entry, which a world does not "
-           "know; expected a 64-bit program";
+           " made a 32-bit system call, which is not supported in a world; use a 64-bit program";
   }
-  return program + ": makes the system call " +
+  return program + " made the system call " +
          (name == nullptr ? &NameOfKnownCall : name)(world.end.detail) +
-         ", which a world does not know";
+         ", which is not supported in a world";
 }
 
 // The text of the run's ending, such as "deadlock poll". `status` is the program's, as from wait.
@@ -87,9 +86,9 @@ ErrorOr<std::string> EndingOf(const WorldMemory& world, int status, bool stalls,
     case WorldEnd::kUnknownCall:
       return Error(UnknownCall(world, name));
     case WorldEnd::kRefused:
-      return Error(std::string("the kernel refuses to catch system calls: ") +
+      return Error(std::string("cannot intercept system calls: ") +
                    std::strerror(world.end.detail) +
-                   "; expected prctl's syscall user dispatch (Linux 5.11) or seccomp");
+                   "; cmapsim needs syscall user dispatch (Linux 5.11) or seccomp");
     case WorldEnd::kGivenUp:
     case WorldEnd::kCheckpoint:
     case WorldEnd::kNone:
@@ -121,7 +120,7 @@ ErrorOr<std::string> EndingOfAdopted(const WorldMemory& world, int status) {
   const WorldEnd how = world.end.how == WorldEnd::kNone ? world.end.closing : world.end.how.load();
   if (how == WorldEnd::kProcessor) return "hang";
   if (how == WorldEnd::kNone && !world.adopted.ended && !world.adopted.leaves) {
-    return Error("a process of the world was killed from outside");
+    return Error("a process in the world was killed from outside");
   }
   const bool has_own =
       how == WorldEnd::kNone && WIFEXITED(status) && world.adopted.ending[0] != '\0';
@@ -295,21 +294,22 @@ std::string WhyEnded(const WorldMemory& world) {
     case WorldEnd::kUnknownCall:
       return UnknownCall(world, nullptr);
     case WorldEnd::kRefused:
-      return std::string("the kernel refuses what a world needs: ") + strerror(world.end.detail);
+      return std::string("the kernel refused an operation that a world needs: ") +
+             strerror(world.end.detail);
     case WorldEnd::kProcesses:
-      return "there are more threads or timers than a world has space for";
+      return "too many threads or timers for a world";
     default:
-      return "nothing in the world can go on";
+      return "no thread in the world can make progress";
   }
 }
 
 std::string WhyNotExecuted(int error) {
   if (error == ENOEXEC) {
-    return "it is not a program: expected an ELF file, or a script that begins with #!";
+    return "not an executable; expected an ELF file, or a script that starts with #!";
   }
   if (error == ENOENT) {
-    return "the dynamic linker that it names is not there (readelf -l shows it); build it for this "
-           "machine";
+    return "its dynamic linker does not exist (readelf -l shows the path); rebuild the program for "
+           "this machine";
   }
   return std::strerror(error);
 }

@@ -37,14 +37,14 @@ ErrorOr<void> CheckLimitsForWorld() {
   constexpr rlim_t kLeastDescriptors = 256;
   rlimit limit = {};
   if (getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < kLeastDescriptors) {
-    return Error("this machine is too small: the limit on open files is " +
+    return Error("insufficient system resources: the limit on open files is " +
                  std::to_string(limit.rlim_cur) + "; raise it with ulimit -n 1024");
   }
   if (getrlimit(RLIMIT_FSIZE, &limit) == 0 && limit.rlim_cur < kWorldSize) {
-    return Error(
-        "this machine is too small: the limit on the size of files is " +
-        std::to_string(limit.rlim_cur / 1024) +
-        " KiB, and the memory of a world is a sparse file; raise it with ulimit -f 1048576");
+    return Error("insufficient system resources: the file size limit is " +
+                 std::to_string(limit.rlim_cur / 1024) +
+                 " KiB, which is too low for the sparse file that holds a world's memory; raise it "
+                 "with ulimit -f 1048576");
   }
   return {};
 }
@@ -108,7 +108,8 @@ ErrorOr<void> World::MakeMemory() {
           ? MAP_FAILED
           : mmap(nullptr, kWorldSize, PROT_READ | PROT_WRITE, MAP_SHARED, memory_fd_, 0);
   if (memory == MAP_FAILED) {
-    return Error(SystemError("no memory for a world").value() + "; free some, or raise ulimit -v");
+    return Error(SystemError("cannot allocate memory for a world").value() +
+                 "; free some memory, or raise ulimit -v");
   }
   memory_ = static_cast<WorldMemory*>(memory);
   if (spec_.recording.logs) log_ = std::make_unique<MemoryFile>("cmapsim-log");
@@ -275,17 +276,17 @@ std::string World::WhyNotBegun() const {
   }
   if (!init.no_service) {
     const bool never_began = exec != nullptr && spec_.corosync && init.program == 0;
-    return never_began ? "corosync never became ready: it computes or makes calls without end" : "";
+    return never_began ? "corosync never became ready, because it is stuck in a busy loop" : "";
   }
-  if (exec == nullptr) return "the service did not start, and has said why on standard error";
-  return spec_.corosync ? "corosync was not ready, as said above, and so nothing else started"
-                        : "the service did not start, and so the program did not";
+  if (exec == nullptr) return "the service failed to start; see its message on standard error";
+  return spec_.corosync ? "corosync did not become ready (see above), so nothing else was started"
+                        : "the service failed to start, so the program was not run";
 }
 
 RunResult World::ResultAtCheckpoint() {
   const CheckpointState& state = memory_->checkpoint;
   const auto saved = state.saved ? FinishCheckpoint(host_->facts().directory, *memory_, memory_fd_)
-                     : state.obstacle.empty() ? Error("a process has ended")
+                     : state.obstacle.empty() ? Error("a process exited")
                                               : Error(state.obstacle.c_str());
   RunResult result;
   result.saved = saved.has_value();
@@ -310,8 +311,8 @@ ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   if (memory.end.reason[0] != '\0') return Error(memory.end.reason.data());
   const bool by_itself = memory.end.how == WorldEnd::kNone;
   if (std::holds_alternative<OwnInitEntry>(spec_.entry)) {
-    const std::string advice = "; expected --real-time";
-    if (late) return Error("the library computes without end while it is loaded" + advice);
+    const std::string advice = "; use --real-time";
+    if (late) return Error("the library is stuck in a busy loop while being loaded" + advice);
     if (!by_itself) return Error(WhyEnded(memory) + advice);
     RunResult result;
     result.status = end.status;
@@ -319,11 +320,11 @@ ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   }
   const bool was_killed = end.lost || (WIFSIGNALED(end.status) && by_itself && !late);
   if ((memory.scheduler.lost_process || was_killed) && OutOfMemoryKills() > 0) {
-    return Error("this machine is too small: a process was killed; " + CauseOfKill());
+    return Error("insufficient system resources: a process was killed; " + CauseOfKill());
   }
   if (std::string why = WhyNotBegun(); !why.empty()) return Error(std::move(why));
   const bool stopped = by_itself && (late || end.lost || end.status != 0);
-  if (stopped && !late) return Error("the first process of the world was killed from outside");
+  if (stopped && !late) return Error("the first process in the world was killed from outside");
   auto result =
       ReadResult(memory, spec_, status, stopped ? "limit real-time" : "", host.name_of_call);
   if (result && log_) result->log = LogOf(memory, log_->Read(), host.name_of_call);
@@ -376,7 +377,8 @@ ErrorOr<pid_t> World::Fork(const std::function<void()>& prepare) {
 ErrorOr<void> World::Join() {
   constexpr int kDispatch = 59;  // PR_SET_SYSCALL_USER_DISPATCH; unlike seccomp, it can be undone
   if (prctl(kDispatch, 0, 0, 0, 0) != 0) {
-    return Error("the kernel has no syscall user dispatch; expected Linux 5.11");
+    return Error(
+        "the kernel does not support syscall user dispatch; Linux 5.11 or later is required");
   }
   return Enter();
 }

@@ -42,7 +42,7 @@ namespace {
 }  // namespace
 
 ErrorOr<std::string> DirectoryRemover::Start() {
-  constexpr char kStarting[] = "starting the process that removes a world's files";
+  constexpr char kStarting[] = "starting the cleanup process for a world";
   std::array<int, 2> ends = {-1, -1};
   if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0) {
     return SystemError(kStarting);
@@ -82,7 +82,7 @@ void DirectoryRemover::End() {
 
 ErrorOr<std::string> MakeWorldDirectory() {
   std::string path = "/dev/shm/cmapsim-XXXXXX";
-  if (mkdtemp(path.data()) == nullptr) return SystemError("making a directory in /dev/shm");
+  if (mkdtemp(path.data()) == nullptr) return SystemError("creating a directory in /dev/shm");
   // Root's programs may become other users, who must be able to enter. For any other caller the
   // directory stays private, because its layers hold copies of the caller's files.
   chmod(path.c_str(), geteuid() == 0 ? 0755 : 0700);

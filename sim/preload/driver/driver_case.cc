@@ -46,14 +46,14 @@ std::string_view DriverCase::Ask(std::string_view line) {
   if (talks_) std::fprintf(stderr, "> %s", line_.c_str());
   answer_.clear();
   swapcontext(&of_plan_, &of_driver_);
-  if (answer_.empty()) Refuse("the driver reads on and has not answered " + line_);
+  if (answer_.empty()) Refuse("the driver tried to read the next line without answering " + line_);
   return answer_;
 }
 
 void DriverCase::HandleDriverLine(std::string_view line) {
   if (talks_) std::fprintf(stderr, "< %.*s\n", static_cast<int>(line.size()), line.data());
   if (line.starts_with(R"({"leave")")) {
-    if (!in_call_) Refuse("the driver says \"leave\" without \"enter\"");
+    if (!in_call_) Refuse("the driver sent \"leave\" without \"enter\"");
     case_.LeaveClient();
     in_call_ = false;
   } else if (in_call_) {
@@ -63,7 +63,7 @@ void DriverCase::HandleDriverLine(std::string_view line) {
     in_call_ = true;
     case_.EnterClient();
   } else if (!answer_.empty()) {
-    Refuse("the driver answers twice: " + answer_ + " and " + std::string(line));
+    Refuse("the driver answered twice: " + answer_ + " and " + std::string(line));
   } else {
     answer_ = line;
   }

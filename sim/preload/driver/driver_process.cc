@@ -76,7 +76,8 @@ Plan ReadPassedPlan() {
   std::string bytes(static_cast<size_t>(std::max<off_t>(lseek(kWorkerTraceFd, 0, SEEK_END), 0)), 0);
   const bool is_there = pread(kWorkerTraceFd, bytes.data(), bytes.size(), 0) > 0;
   auto plan = is_there ? DecodePlan(bytes) : std::nullopt;
-  if (!plan) RefuseDriver("the driver has closed the descriptor of its plan");
+  if (!plan)
+    RefuseDriver("the driver closed the file descriptor that cmapsim uses to pass the plan");
   return std::move(*plan);
 }
 
@@ -91,7 +92,7 @@ class DriverProcess {
     for (const char c : bytes) {
       if (c != '\n') {
         written_ += c;
-        if (written_.size() > kLongestLine) Refuse("the driver's line is longer than 4 MiB");
+        if (written_.size() > kLongestLine) Refuse("the driver wrote a line longer than 4 MiB");
         continue;
       }
       if (!written_.empty()) TakeLine();
@@ -117,8 +118,8 @@ class DriverProcess {
     const auto* const local = reinterpret_cast<const sockaddr_un*>(address);
     if (address->sa_family != AF_UNIX || local->sun_path[0] != '\0') return;
     if (std::strcmp(local->sun_path + 1, kRequestSocket + 1) == 0) return;
-    Refuse(std::string("the driver connects to the socket ") + (local->sun_path + 1) +
-           " of this machine: expected {\"enter\":true} before each call of the implementation");
+    Refuse(std::string("the driver tried to connect to the real socket ") + (local->sun_path + 1) +
+           "; send {\"enter\":true} before each call into the implementation");
   }
 
  private:
@@ -131,7 +132,7 @@ class DriverProcess {
 
   void TakeLine() {
     if (case_ != nullptr) return case_->HandleDriverLine(written_);
-    if (said_hello_) Refuse("the driver writes before it has read a call: " + written_);
+    if (said_hello_) Refuse("the driver wrote a line before it read a call: " + written_);
     auto hello = ReadHello(written_);
     if (!hello) RefuseDriver(hello.error());
     hello_ = std::move(*hello);
@@ -151,10 +152,11 @@ class DriverProcess {
 
   // Returns only in the process of a case.
   void AwaitCase() {
-    if (!said_hello_) RefuseDriver("the driver reads before it has written its hello");
+    if (!said_hello_) RefuseDriver("the driver tried to read before writing its hello line");
     if (hello_.forks && CountOwnThreads() > 1) {
       RefuseDriver(
-          "the driver has several threads and cannot be forked; expected \"reset\":\"process\"");
+          "the driver is multi-threaded and cannot be forked; use \"reset\":\"process\" in its "
+          "hello line");
     }
     plan_ = IsCountedInWorld() ? ReadPassedPlan() : ServeDriver(Information());
     case_ = std::make_unique<DriverCase>(plan_, hello_.lacks, talks_);

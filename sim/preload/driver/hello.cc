@@ -50,7 +50,7 @@ tl::expected<Hello, std::string> ReadHello(std::string_view line) {
   if (!fields["lacks"].is_array()) return fail(R"("lacks" to be a list of functions)");
   for (const nlohmann::ordered_json& function : fields["lacks"]) {
     if (!function.is_string() || !IsFunction(function.get<std::string>())) {
-      return fail("functions of cmap.h in \"lacks\", and not " + function.dump());
+      return fail("\"lacks\" to list only functions from cmap.h, not " + function.dump());
     }
     hello.lacks.push_back(function.get<std::string>());
   }

@@ -120,13 +120,14 @@ class RemoteCall {
     for (;;) {
       const std::string_view said = g_exchange->Ask(line);
       answer_ = Json::parse(said, nullptr, /*allow_exceptions=*/false);
-      if (!answer_.is_object()) Refuse("the driver's line is no JSON object: " + std::string(said));
+      if (!answer_.is_object())
+        Refuse("the driver's reply is not a JSON object: " + std::string(said));
       if (!answer_.contains("notify")) break;
       Notify(answer_["notify"]);
       line = R"({"continue":true})";
     }
     if (!answer_.contains("return") && !answer_.contains("not_offered")) {
-      Refuse("the driver's line has neither \"return\" nor \"notify\": " + answer_.dump());
+      Refuse("the driver's reply has neither \"return\" nor \"notify\": " + answer_.dump());
     }
   }
 
@@ -136,7 +137,7 @@ class RemoteCall {
     std::string old_bytes;
     const cmap_notify_value new_value = Value(said, "new_value", new_bytes);
     const cmap_notify_value old_value = Value(said, "old_value", old_bytes);
-    if (g_notify == nullptr) Refuse("a notification, and nothing is tracked");
+    if (g_notify == nullptr) Refuse("the driver sent a notification, but no key is tracked");
     // Read the fields before client code runs, because looking up a long name allocates.
     const uint64_t handle = Number(said, "cmap_handle");
     const uint64_t track = Number(said, "cmap_track_handle");
@@ -164,7 +165,7 @@ class RemoteCall {
 
   [[nodiscard]] uint64_t Number(const Json& said, const char* name) const {
     if (!said.contains(name) || !said[name].is_number_integer()) {
-      Refuse(std::string(name) + " is missing or no whole number: " + said.dump());
+      Refuse(std::string(name) + " is missing or not an integer: " + said.dump());
     }
     return said[name].is_number_unsigned() ? said[name].get<uint64_t>()
                                            : static_cast<uint64_t>(said[name].get<int64_t>());
@@ -173,7 +174,7 @@ class RemoteCall {
     std::string bytes;
     if (!said[name].is_string() || !BytesOfText(said[name].get_ref<const std::string&>(), bytes)) {
       Refuse(std::string(name) +
-             " is not a text of the characters U+0000 to U+00FF: " + said[name].dump());
+             " is not a string of characters from U+0000 to U+00FF: " + said[name].dump());
     }
     return bytes;
   }

@@ -146,7 +146,8 @@ Plan ServeCases(const std::string& root, std::string_view preload, const std::st
       mmap(nullptr, kTraceFileSize, PROT_READ | PROT_WRITE, MAP_SHARED, kWorkerTraceFd, 0);
   const bool has_trace = mapping != MAP_FAILED;
   const std::string greeting =
-      has_trace ? "R" + information : "Ethe driver has closed the descriptor of the trace";
+      has_trace ? "R" + information
+                : "Ethe driver closed the file descriptor that cmapsim uses for the trace";
   if (!command.Send(greeting) || !has_trace) _exit(2);
   const CaseWorker worker = {command, static_cast<char*>(mapping),
                              WorldFiles{.preload = std::string(preload)}.Below(root)};
@@ -157,7 +158,7 @@ Plan ServeCases(const std::string& root, std::string_view preload, const std::st
     auto plan = DecodePlan(std::string_view(message).substr(sizeof request));
     if (!plan) {
       static_cast<void>(command.Send(
-          "Ethe plan could not be decoded: command and worker are of different builds"));
+          "Ecannot decode the plan: the cmapsim command and its worker are from different builds"));
     } else if (ForkForCase(worker, *plan, static_cast<TraceLevel>(request.level))) {
       return std::move(*plan);
     }

@@ -66,8 +66,8 @@ ErrorOr<void> AddFault(const Fault& fault, bool at_once) {
     const CorosyncState& state = CorosyncStateOf(TheMemory());
     if (!state.attached) {
       return Error(
-          "faults of the service cannot be injected into this corosync; expected one that loads "
-          "libqb.so");
+          "cannot inject service faults into this corosync; use a build that is dynamically linked "
+          "with libqb.so");
     }
     // Add the occurrences so far to `nth`, because the shim in the daemon counts from its start.
     const FaultCounts counts = RowOf(fault.kind).counts;

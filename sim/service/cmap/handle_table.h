@@ -62,9 +62,9 @@ class HandleTable {
 
   // Requires a handle for which Get returns a value.
   void Destroy(uint64_t handle) {
-    CheckInvariant(Find(handle) != nullptr, "the service has released an unknown handle");
+    CheckInvariant(Find(handle) != nullptr, "the service released an unknown handle");
     Slot& slot = *Find(handle);
-    CheckInvariant(slot.references > 0, "the service has released a handle too often");
+    CheckInvariant(slot.references > 0, "the service released a handle too many times");
     --slot.references;
     if (slot.references == 0) {
       slot = Slot{};

@@ -31,7 +31,8 @@ void KeyTree::Reset(const Image& image) {
 }
 
 KeyTree::Image KeyTree::ToImage() && {
-  CheckInvariant(image_ == nullptr, "an image of keys is made of another image");
+  CheckInvariant(image_ == nullptr,
+                 "cannot create an image of a key tree that is based on another image");
   tails_.resize(nodes_.size());
   return {std::move(nodes_), std::move(tails_)};
 }
@@ -81,7 +82,7 @@ NodeId KeyTree::Walk(std::string_view key, bool exact) const {
 }
 
 NodeId KeyTree::Insert(std::string_view key) {
-  CheckInvariant(!key.empty(), "the service has accepted an empty key");
+  CheckInvariant(!key.empty(), "the service accepted an empty key");
   NodeId node = kRootNode;
   while (!key.empty()) {
     const NodeId child = FindChild(node, key.front());

@@ -79,7 +79,7 @@ void AdjustInteger(int32_t step, std::string& stored) {
     case 8:
       return Adjust<uint64_t>(step, stored);
     default:
-      FailInternally("the service has an integer of an unknown size");
+      FailInternally("the service stored an integer of an unsupported size");
   }
 }
 

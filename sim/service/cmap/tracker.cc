@@ -66,7 +66,7 @@ void TrackerTable::Remove(KeyTree& tree, TrackerId id) {
   if (tracker.previous == kUnlisted) return;
   // Look up the node by key: a split may have moved the tracker to another node since Add.
   const NodeId node_id = tracker.key.empty() ? kRootNode : tree.Find(tracker.key);
-  CheckInvariant(node_id != kNoNode, "a tracker of the service has no node");
+  CheckInvariant(node_id != kNoNode, "a tracker has no node in the key tree");
   KeyNode& node = tree.Edit(node_id);
   (tracker.previous == kNoTracker ? node.first_tracker : At(tracker.previous).next) = tracker.next;
   (tracker.next == kNoTracker ? node.last_tracker : At(tracker.next).previous) = tracker.previous;

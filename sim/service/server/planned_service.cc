@@ -44,14 +44,14 @@ tl::expected<Plan, std::string> ParseLine(std::string line) {
   for (const Fault& planned : plan->faults) {
     if (RowOf(planned.kind).OfHost())
       return tl::unexpected(FaultName(planned) +
-                            " is a fault of the client's host; expected service.*");
+                            " is a client-side fault; expected a service.* fault");
   }
   for (const Step& step : plan->steps) {
     const bool of_host = step.op == Op::kSignal || step.op == Op::kInput;
     if (step.op == Op::kGet || ChangesKey(step.op) || (IsOtherStep(step) && !of_host)) continue;
-    return tl::unexpected(
-        std::string(OpName(step.op)) +
-        " is a client's; expected get, set, delete, inc, dec, or a step of others");
+    return tl::unexpected(std::string(OpName(step.op)) +
+                          " is a client-side operation; expected get, set, delete, inc, dec, or an "
+                          "external step such as reload");
   }
   return plan;
 }
@@ -100,8 +100,7 @@ void PlannedService::Say(const std::string& line) const {
 
 void PlannedService::ReportRefusedService(const std::string& service) const {
   if (options_.environment != nullptr) return options_.environment->OnRefused(service);
-  Say("a client was refused corosync's " + service +
-      ": of corosync's services only cmap is served");
+  Say("refused a connection to corosync's " + service + " service: only cmap is available");
 }
 
 tl::expected<void, std::string> PlannedService::Start() {
@@ -118,12 +117,12 @@ tl::expected<void, std::string> PlannedService::Start() {
 tl::expected<void, std::string> PlannedService::ListenOnControlSocket() {
   if (options_.control.empty()) return {};
   const auto failed = [this](const std::string& why) {
-    return tl::unexpected("cannot make the control socket " + options_.control + ": " + why);
+    return tl::unexpected("cannot create the control socket " + options_.control + ": " + why);
   };
   sockaddr_un address = {};
   address.sun_family = AF_UNIX;
   if (options_.control.size() >= sizeof address.sun_path) {
-    return failed("the path has more than " + std::to_string(sizeof address.sun_path - 1) +
+    return failed("the path is longer than " + std::to_string(sizeof address.sun_path - 1) +
                   " bytes");
   }
   std::memcpy(address.sun_path, options_.control.data(), options_.control.size());
@@ -232,7 +231,8 @@ void PlannedService::HandleProcessChange() {
   const Nanos after_ns = std::exchange(state.restart_after_ns, 0);
   if (after_ns > 0) scheduler_.At(RealNow() + after_ns, kStart);
   if (change != ServiceProcess::Change::kFailed) return;
-  Say("the service ended by itself: this is a defect of cmapsim: report it with this command line");
+  Say("the service exited unexpectedly; this is a bug in cmapsim, so please report it with this "
+      "command line");
   failed_ = true;
 }
 
@@ -403,7 +403,7 @@ void PlannedService::ExecuteLine(int user, const std::string& line) {
 void PlannedService::ExecuteEncodedOrder(int user, std::string_view order) {
   int64_t number = 0;
   auto plan = order.size() < sizeof number ? std::nullopt : DecodePlan(order.substr(sizeof number));
-  if (!plan) return SendToUser(user, "error: the order cannot be decoded");
+  if (!plan) return SendToUser(user, "error: cannot decode the request");
   std::memcpy(&number, order.data(), sizeof number);
   if (number == kReplacesPlan) return ReplacePlan(user, *std::move(plan));
   if (!plan->faults.empty()) return ArmFaults(user, *plan, number == kAtOnce);

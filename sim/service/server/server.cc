@@ -109,13 +109,13 @@ tl::expected<void, std::string> Server::Bind() {
   const sockaddr_un address = AbstractAddress(options_.name);
   if (options_.name.empty() || options_.name.size() >= sizeof address.sun_path - 1) {
     errno = ENAMETOOLONG;
-    return failed("its name");
+    return failed("invalid name");
   }
   if (bind(listener_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
     if (errno != EADDRINUSE) return failed("bind");
-    return tl::unexpected("another service has the name " + options_.name +
-                          " in this network namespace, a real corosync perhaps; it is left alone: "
-                          "give a command after --, or use another --name");
+    return tl::unexpected("the name " + options_.name +
+                          " is already in use in this network namespace, perhaps by a real "
+                          "corosync; give a command after --, or use another --name");
   }
   if (listen(listener_, SOMAXCONN) != 0) return failed("listen");
   sigset_t ends;

@@ -94,7 +94,7 @@ tl::expected<void, std::string> ServiceProcess::Start() {
   if (word == std::string(1, kReady)) return {};
   waitpid(pid_, nullptr, 0);
   ClearProcessState();
-  return tl::unexpected(word.value_or("the service ended before it began"));
+  return tl::unexpected(word.value_or("the service exited during startup"));
 }
 
 void ServiceProcess::ClearProcessState() {

@@ -42,7 +42,7 @@ ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name, const std::str
     const BuildTree tree = LookIntoTree(name);
     if (tree.daemon.empty()) {
       return Error(option + "=" + name + ": there is no daemon in this directory; looked for " +
-                   PlacesOfDaemon() + "; build it (make) or name the program");
+                   PlacesOfDaemon() + "; build it with make, or give the path of the executable");
     }
     build.daemon = tree.daemon;
     build.libraries = tree.directories;
@@ -51,9 +51,8 @@ ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name, const std::str
     const auto found = FindCorosync();
     if (!found) {
       return Error(option +
-                   ": there is no corosync on this machine; install the package corosync, "
-                   "which starts the daemon unless you first run systemctl mask corosync, "
-                   "or name a build with " +
+                   ": corosync is not installed; install the package corosync (run systemctl mask "
+                   "corosync first, or the daemon will start), or select a build with " +
                    option + "=BUILD");
     }
     build.daemon = *found;
@@ -80,7 +79,7 @@ void UseLibraries(const std::string& library_dir) {
 
 ErrorOr<std::string> CorosyncVersion(const std::string& binary, const std::string& library_dir) {
   std::array<int, 2> output;
-  if (pipe2(output.data(), O_CLOEXEC) != 0) return Error("cannot make a pipe");
+  if (pipe2(output.data(), O_CLOEXEC) != 0) return Error("cannot create a pipe");
   std::vector<std::string> variables = VariablesOfBuild(library_dir, BuildUser::kDaemon);
   const pid_t pid = fork();
   if (pid == 0) {
@@ -103,8 +102,8 @@ ErrorOr<std::string> CorosyncVersion(const std::string& binary, const std::strin
   const size_t begin = text.find(kBefore);
   const size_t end = begin == std::string::npos ? begin : text.find('\'', begin + kBefore.size());
   if (end == std::string::npos) {
-    return Error(binary + " -v does not print a version" +
-                 (text.empty() ? ": is it there and executable?" : ": " + text));
+    return Error(binary + " -v did not print a version" +
+                 (text.empty() ? "; check that the file exists and is executable" : ": " + text));
   }
   return text.substr(begin + kBefore.size(), end - begin - kBefore.size());
 }

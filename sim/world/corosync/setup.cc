@@ -80,19 +80,18 @@ ErrorOr<void> CheckPlanFor(const CorosyncSetup& setup, const Plan& plan, const s
     const std::string name =
         file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) + ")";
     if (std::ranges::count(kCan, step.op) == 0 || step.map != kIcmap) {
-      return Error(
-          name +
-          " needs the simulated service; beside --corosync expected get, set, delete, "
-          "inc, dec, initialize, finalize, service, signal, input, sync, member or reload");
+      return Error(name +
+                   " needs the simulated service; with --corosync, use only get, set, delete, inc, "
+                   "dec, initialize, finalize, service, signal, input, sync, member or reload");
     }
     for (const FirstKey& one : step.keys) {
       if (SettingOf(one.value)) continue;
-      return Error(name + ": corosync.conf cannot hold the value of " + one.key +
-                   "; expected an integer, or a string of one line without braces");
+      return Error(name + ": corosync.conf cannot store the value of " + one.key +
+                   "; expected an integer, or a single-line string without braces");
     }
     if (step.op == kMember && std::ranges::count(setup.nodes, step.node, &ListedNode::id) == 0) {
       return Error(name + ": there is no node " + std::to_string(step.node) +
-                   "; expected the nodeid of one in --config");
+                   "; use a nodeid from the --config file");
     }
   }
   if (plan.faults.size() > server::kMostFaults) {

@@ -46,9 +46,9 @@ bool HasAttributes(const std::string& path) {
 ErrorOr<std::string> ArchiveEntryOf(const std::string& path, std::string_view name) {
   ArchivedFile file = {.status = {}, .name_size = name.size(), .pieces = 0};
   if (lstat(path.c_str(), &file.status) != 0) return SystemError(path);
-  if (HasAttributes(path)) return Error(path + ": has extended attributes");
+  if (HasAttributes(path)) return Error(path + " has extended attributes");
   if (static_cast<uint64_t>(file.status.st_size) > kLargestCheckpoint) {
-    return Error(path + ": is too large");
+    return Error(path + " is too large");
   }
   std::string pieces;
   const auto add = [&](off_t at, std::string_view bytes) {
@@ -141,7 +141,7 @@ ErrorOr<void> WriteArchive(const std::string& directory, int archive) {
     const std::string& path = at->path();
     const auto bytes = ArchiveEntryOf(path, std::string_view(path).substr(directory.size()));
     if (!bytes) return Error(bytes.error());
-    if ((size += bytes->size()) > kLargestCheckpoint) return Error(directory + ": is too large");
+    if ((size += bytes->size()) > kLargestCheckpoint) return Error(directory + " is too large");
     if (!WriteAll(archive, *bytes)) return SystemError("writing an archive");
   }
   if (error) return Error(directory + ": " + error.message());
@@ -159,7 +159,7 @@ ErrorOr<NewInodes> ReadArchive(int archive, off_t at, const std::string& directo
       if (link(first->second.c_str(), path.c_str()) != 0) return SystemError("linking " + path);
       continue;
     }
-    if (!reader.Make(path, file)) return SystemError("making " + path);
+    if (!reader.Make(path, file)) return SystemError("creating " + path);
     made.emplace_back(path, file.status);
   }
   NewInodes inodes;
@@ -178,7 +178,7 @@ ErrorOr<void> ForEachData(int fd, off_t end,
   std::vector<char> bytes(16 * kZeros.size());
   for (off_t at = 0; at < end && (at = lseek(fd, at, SEEK_DATA)) >= 0 && at < end;) {
     const ssize_t size = pread(fd, bytes.data(), std::min<size_t>(bytes.size(), end - at), at);
-    if (size <= 0) return SystemError("reading a file of a world");
+    if (size <= 0) return SystemError("reading a file in a world");
     const std::string_view read(bytes.data(), static_cast<size_t>(size));
     size_t begin = 0;
     for (size_t page = 0; begin < read.size(); page += kZeros.size()) {

@@ -25,7 +25,7 @@ ErrorOr<void> LinkTree(const std::string& from, const std::string& to, const std
     return link(from.c_str(), to.c_str()) == 0 ? ErrorOr<void>() : SystemError("linking " + from);
   }
   if ((mkdir(to.c_str(), 0) != 0 && errno != EEXIST) || chmod(to.c_str(), S_IRWXU) != 0)
-    return SystemError("making " + to);
+    return SystemError("creating " + to);
   std::error_code error;
   for (fs::directory_iterator at(from, error), end; at != end; at.increment(error)) {
     const std::string name = "/" + at->path().filename().string();

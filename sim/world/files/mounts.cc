@@ -37,13 +37,13 @@ class Table {
 
   [[nodiscard]] ErrorOr<std::vector<Mount>> Rows() const {
     if (rows_.size() >= kMostMounts)
-      return Error("too many directories are shared or writable; expected at most 16");
+      return Error("too many shared or writable directories; expected at most 16");
     std::vector<Mount> mounts;
     // In reverse order /a/b comes before /a, so the first mount that matches a path is the closest.
     for (auto row = rows_.rbegin(); row != rows_.rend(); ++row) {
       Mount& mount = mounts.emplace_back();
       if (row->first.size() >= mount.path.bytes.size())
-        return Error(row->first + ": is too long for a world; expected at most 511 bytes");
+        return Error(row->first + ": the path is too long for a world; expected at most 511 bytes");
       mount.kind = row->second.first;
       mount.path = row->first;
       mount.source = row->second.second;

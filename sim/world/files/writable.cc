@@ -28,7 +28,7 @@ ErrorOr<void> CheckWritable() {
   for (const std::string& path : WritableDirectories()) {
     std::error_code error;
     if (!std::filesystem::is_directory(path, error) || path.find('\n') != path.npos)
-      return Error("--writable=" + path + ": is not a directory; expected one that exists");
+      return Error("--writable=" + path + ": not an existing directory");
   }
   return {};
 }

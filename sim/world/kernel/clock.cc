@@ -146,8 +146,8 @@ std::string_view NameOfCpuTimeClock(int clock) {
 void RefuseCpuTimer(std::string_view function, std::string_view clock) {
   Text<256> message(Me().program.data());
   message << " calls " << function << " with " << clock
-          << ", and a world does not support timers on processor time; expected ITIMER_REAL, or a "
-             "clock such as CLOCK_MONOTONIC";
+          << ", but CPU-time timers are not supported in a world; use ITIMER_REAL, or a clock such "
+             "as CLOCK_MONOTONIC";
   GiveUp(message.view());
 }
 
@@ -227,9 +227,9 @@ Timer& NewTimer() {
   auto& timers = TheClock().timers;
   Timer* const timer = std::ranges::find(timers, 0, &Timer::pid);
   if (timer == timers.end()) {
-    GiveUp((Text<128>("the programs have more than ")
-            << timers.size() << " timers at once, and a world has space for no more")
-               .view());
+    GiveUp(
+        (Text<128>("too many timers: a world supports at most ") << timers.size() << " at a time")
+            .view());
   }
   int& top = TheClock().timer_top;
   top = std::max(top, static_cast<int>(timer - timers.data()) + 1);

@@ -217,7 +217,8 @@ void MapWorld() {
   const long mapped = Syscall(SYS_mmap, kWorldAddress, kWorldSize, PROT_READ | PROT_WRITE,
                               MAP_SHARED | MAP_FIXED, kMemoryFd, 0);
   if (mapped >= 0) return;
-  constexpr std::string_view kWhy = "cmapsim: this program is a part of cmapsim run\n";
+  constexpr std::string_view kWhy =
+      "cmapsim: this is an internal helper of cmapsim run; do not start it directly\n";
   Syscall(SYS_write, STDERR_FILENO, kWhy.data(), kWhy.size());
   for (;;) Syscall(SYS_exit_group, 2);
 }

@@ -67,7 +67,7 @@ void MapSegment(const Elf64_Phdr& segment, uint64_t base, int fd, const char* fi
     const long result = Syscall(SYS_mmap, PageOf(begin), segment.p_filesz + before, protection,
                                 MAP_PRIVATE | MAP_FIXED, fd, segment.p_offset - before);
     if (result == -ENOMEM) GiveUpIfShortOfMemory(segment.p_filesz);
-    if (result < 0) Fail("cannot be mapped", file);
+    if (result < 0) Fail("cannot map the file into memory", file);
     mapped = PagesTo(file_end);
     // Clear the start of .bss, which shares a page with other bytes of the file.
     if (end > file_end && (protection & PROT_WRITE) != 0) {
@@ -86,7 +86,7 @@ void MapFile(const char* file, uint64_t base, Mapped& mapped) {
   Elf64_Ehdr& header = mapped.header;
   if (fd < 0 || Syscall(SYS_pread64, fd, &header, sizeof header, 0) != sizeof header ||
       header.e_machine != EM_X86_64 || header.e_phnum > kMostSegments) {
-    Fail("is not a program for this processor", file);
+    Fail("not an x86-64 executable", file);
   }
   Syscall(SYS_pread64, fd, mapped.segments.data(), header.e_phnum * sizeof(Elf64_Phdr),
           header.e_phoff);

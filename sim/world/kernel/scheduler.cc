@@ -250,7 +250,7 @@ int Next(int from) {
 }
 
 [[noreturn]] void GiveUpOnDefect(std::string_view what) {
-  GiveUp((Text<128>("a defect of cmapsim's scheduler, which you should report: ") << what).view());
+  GiveUp((Text<128>("a bug in cmapsim's scheduler (please report it): ") << what).view());
 }
 
 void GiveTurn(int to) {
@@ -395,8 +395,7 @@ int NewThread() {
 }
 
 void ChangeState(Thread& thread, State next) {
-  if (!thread.state.ChangeTo(next))
-    GiveUpOnDefect("a thread would enter a state that it cannot reach");
+  if (!thread.state.ChangeTo(next)) GiveUpOnDefect("invalid thread state transition");
 }
 
 void SendGo(Thread& thread, uint32_t go) {

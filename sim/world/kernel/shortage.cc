@@ -35,10 +35,10 @@ bool IsLimitedByMachine(int resource) {
   return MachineLimit(resource) != RLIM_INFINITY && !IsLowered(resource);
 }
 
-// "this machine is too small: app got no "
+// "insufficient system resources: app could not get "
 Message ShortageMessage() {
-  Message message("this machine is too small: ");
-  return message << Me().program.data() << " got no ";
+  Message message("insufficient system resources: ");
+  return message << Me().program.data() << " could not get ";
 }
 
 // Whether a normal machine grants this mapping: no huge pages, no address beyond user space.
@@ -61,7 +61,7 @@ void GiveUpIfShmLacks(uint64_t bytes) {
   const uint64_t size = system.f_blocks * block / kMebi;
   const uint64_t wanted = size < 256 ? 512 : 2 * size;
   Message message = ShortageMessage();
-  message << "space in /dev/shm, which has " << size << " MiB; make space there, or give it "
+  message << "space in /dev/shm, which has " << size << " MiB; free some space, or enlarge it to "
           << wanted << " MiB: docker run --shm-size=" << wanted
           << "m, or mount -o remount,size=" << wanted << "m /dev/shm";
   GiveUp(message.view());
@@ -98,7 +98,7 @@ void GiveUpIfShortOfResources(const Call& call, long error) {
     GiveUpIfShortOfDescriptors();
   } else if (error == ENFILE && !makes_socket) {
     GiveUp((ShortageMessage()
-            << "descriptor, since its table of open files is full; raise fs.file-max")
+            << "a file descriptor, because the system's file table is full; raise fs.file-max")
                .view());
   }
 }
@@ -114,7 +114,7 @@ void GiveUpIfShortOfMemory(uint64_t bytes) {
   if (by_addresses || IsLimitedByMachine(RLIMIT_DATA)) {
     message << "the limit on its " << (by_addresses ? "address space" : "data segment") << " is "
             << SoftLimit(by_addresses ? RLIMIT_AS : RLIMIT_DATA) / 1024
-            << " KiB: raise it with ulimit " << (by_addresses ? "-v" : "-d");
+            << " KiB; raise it with ulimit " << (by_addresses ? "-v" : "-d");
   } else {
     message << "free some, or raise vm.overcommit_ratio or vm.max_map_count";
   }
@@ -124,7 +124,7 @@ void GiveUpIfShortOfMemory(uint64_t bytes) {
 void GiveUpIfShortOfDescriptors() {
   if (IsLowered(RLIMIT_NOFILE) || SoftLimit(RLIMIT_NOFILE) >= kUsualDescriptors) return;
   Message message = ShortageMessage();
-  message << "descriptor, since the limit on open files is " << SoftLimit(RLIMIT_NOFILE)
+  message << "a file descriptor, because the limit on open files is " << SoftLimit(RLIMIT_NOFILE)
           << "; raise it with ulimit -n " << kUsualDescriptors;
   GiveUp(message.view());
 }
@@ -132,9 +132,9 @@ void GiveUpIfShortOfDescriptors() {
 void GiveUpIfShortOfProcesses() {
   if (IsLowered(RLIMIT_NPROC)) return;
   Message message = ShortageMessage();
-  message << "new process or thread; allow "
+  message << "a new process or thread; raise the process limit to "
           << static_cast<uint64_t>(2 * MostThreadsFor(TheNodes().count))
-          << " of them, with ulimit -u and for the control group (docker run --pids-limit)";
+          << ", both with ulimit -u and in the control group (docker run --pids-limit)";
   GiveUp(message.view());
 }
 

@@ -12,10 +12,10 @@
 /* Each program of a world has an entry of this type in its auxiliary vector. */
 #define CMAPSIM_ENTRY_OF_WORLD 0x636d6170
 
-#define CMAPSIM_TESTS_IN_WORLD                                                                     \
-  "a test program of cmapsim/test.h has started inside a world, but its tests need worlds of "     \
-  "their own; start it directly, or start its wrapper with `cmapsim run --env=CMAPSIM_TESTS=1 -- " \
-  "WRAPPER`"
+#define CMAPSIM_TESTS_IN_WORLD                                                                 \
+  "a cmapsim test program was started inside a world, but each of its tests needs a separate " \
+  "world; start it directly, or start its wrapper with "                                       \
+  "`cmapsim run --env=CMAPSIM_TESTS=1 -- WRAPPER`"
 
 /* NOLINTNEXTLINE(modernize-redundant-void-arg): (void) has a meaning in C */
 static inline bool cmapsim_is_in_world(void) {

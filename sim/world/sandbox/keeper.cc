@@ -99,7 +99,7 @@ ErrorOr<void> AwaitReady(SandboxPurpose purpose, const Sandbox& sandbox) {
   }
   const std::string answer = SendText(sandbox.link, kDone) ? ReceiveText(sandbox.link) : "";
   if (answer == kDone) return {};
-  return Error(answer.empty() ? "the process in them ended" : answer);
+  return Error(answer.empty() ? "the process in the new namespaces exited" : answer);
 }
 
 ErrorOr<Sandbox> ForkInto(SandboxPurpose purpose, NamespaceKind kind) {

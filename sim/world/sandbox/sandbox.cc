@@ -35,14 +35,15 @@ std::string Remedy(const std::string& refusal) {
     }
   }
   if (refusal.ends_with(strerror(ENOSPC))) {
-    return "too many namespaces, or nested too deeply: see user.max_*_namespaces in sysctl -a";
+    return "there are too many namespaces, or they are nested too deeply; see "
+           "user.max_*_namespaces in sysctl -a";
   }
-  return "in a container, allow unshare and mount, as with docker run --security-opt "
+  return "in a container, allow unshare and mount, for example with docker run --security-opt "
          "seccomp=unconfined --security-opt apparmor=unconfined --cap-add SYS_ADMIN";
 }
 
 tl::unexpected<std::string> Refused(const std::string& refusal) {
-  return Error("no namespaces for corosync: " + refusal + "; " + Remedy(refusal));
+  return Error("no namespaces available for corosync: " + refusal + "; " + Remedy(refusal));
 }
 
 [[noreturn]] void EndLike(int status) {
@@ -114,7 +115,7 @@ ErrorOr<std::string> RunInSandbox(const std::function<std::string()>& body,
   const int status = AwaitEnd(pid);
   if (text.starts_with('.')) return text.substr(1);
   if (text.starts_with('!')) return Error(text.substr(1));
-  return Error("the process in the sandbox ended before it answered, with wait status " +
+  return Error("the sandbox process exited without replying, with wait status " +
                std::to_string(status));
 }
 

@@ -118,7 +118,7 @@ ErrorOr<ProcessView> WorldStop::View(const StoppedThread& wanted) const {
                       .preload = files_.preload,
                       .preload_fd = kPreloadFd};
   const int memory = open((ProcOf(view.pid) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
-  if (memory < 0) return Error("Linux does not show the memory of " + wanted.program);
+  if (memory < 0) return Error("cannot read the memory of " + wanted.program);
   for (const StoppedThread& one : Threads()) {
     const Thread& thread = all[static_cast<size_t>(one.index)];
     if (thread.pid != pid) continue;
@@ -132,7 +132,7 @@ ErrorOr<ProcessView> WorldStop::View(const StoppedThread& wanted) const {
   }
   close(memory);
   if (view.threads.empty() || view.threads[0].number != wanted.number)
-    return Error(wanted.program + " has not begun to run");
+    return Error(wanted.program + " has not started yet");
   return view;
 }
 

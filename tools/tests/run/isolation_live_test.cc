@@ -253,28 +253,28 @@ TEST_P(IsolationInTest, SystemCallsOfTheProgramItselfDoNotReachADaemon) {
 
 TEST_P(IsolationInTest, FilesOfLibqbAreNotOpened) {
   const std::string children = AbsolutePathOf("fixtures/isolation/children");
-  EXPECT_EQ(
-      RunBesideDaemon(Transport::kShm,
-                      [&]() -> std::string {
-                        const Client client;
-                        const std::string path = client.File();
-                        const std::string link = testing::TempDir() + "/link";
-                        std::filesystem::remove(link);
-                        if (symlink(path.c_str(), link.c_str()) != 0) return "no link";
-                        std::string wrong;
-                        for (const std::string& name : {path, link}) {
-                          const std::string command = children + " open " + name;
-                          if (Execute(command).out != "reached\nreached\n") wrong += "control\n";
-                          const Result result = Execute(CommandUnderCmapsim(GetParam(), command));
-                          wrong += WhyNotRefused(result);
-                          const bool told =
-                              result.err.find("refused 2 uses of libqb files") != result.err.npos;
-                          if (told != (GetParam().calls && !GetParam().namespaces))
-                            wrong += result.err;
-                        }
-                        return wrong;
-                      }),
-      "");
+  EXPECT_EQ(RunBesideDaemon(
+                Transport::kShm,
+                [&]() -> std::string {
+                  const Client client;
+                  const std::string path = client.File();
+                  const std::string link = testing::TempDir() + "/link";
+                  std::filesystem::remove(link);
+                  if (symlink(path.c_str(), link.c_str()) != 0) return "no link";
+                  std::string wrong;
+                  for (const std::string& name : {path, link}) {
+                    const std::string command = children + " open " + name;
+                    if (Execute(command).out != "reached\nreached\n") wrong += "control\n";
+                    const Result result = Execute(CommandUnderCmapsim(GetParam(), command));
+                    wrong += WhyNotRefused(result);
+                    const bool told =
+                        result.err.find("refused 2 accesses to other processes' libqb files") !=
+                        result.err.npos;
+                    if (told != (GetParam().calls && !GetParam().namespaces)) wrong += result.err;
+                  }
+                  return wrong;
+                }),
+            "");
 }
 
 // libqb's transport over sockets. A daemon's sockets accept datagrams only from their client, so
@@ -334,7 +334,7 @@ TEST_F(IsolationLiveTest, WhereNeitherLayerCanBeHadNothingIsRun) {
       {"Neither", WithoutNamespaces() + UnderSupervisor(), false, false}, "touch " + mark));
   EXPECT_EQ(result.status, 2) << result.err;
   EXPECT_FALSE(std::filesystem::exists(mark));
-  EXPECT_NE(result.err.find("cannot be kept from a real corosync here: namespaces: clone: "),
+  EXPECT_NE(result.err.find("from a real corosync on this machine: namespaces: clone: "),
             result.err.npos)
       << result.err;
   EXPECT_NE(result.err.find("--security-opt seccomp=unconfined"), result.err.npos) << result.err;

@@ -91,7 +91,7 @@ says 'cmapsim: crash SIGKILL'
 : >"$work/empty"
 chmod +x "$work/empty"
 run 2 -- "$work/empty"
-says 'it is not a program: expected an ELF file, or a script that begins with #!'
+says 'not an executable; expected an ELF file, or a script that starts with #!'
 
 test_case 'faults that a trace shows have their effect'
 

@@ -50,7 +50,7 @@ says 'step 0 (member): there is no node 7'
 
 printf 'totem {\n  version: 2\nnodelist {\n}\n' >"$work/open.conf"
 run 2 --corosync --config="$work/open.conf" -- true
-says 'open.conf: line 1 opens a section that never closes'
+says 'open.conf: line 1 opens a section that is never closed'
 
 # A reload reaches all nodes, and a restart keeps it.
 configuration knet one two >"$work/two.conf"
@@ -71,7 +71,7 @@ a.b (str) = c
 nodelist.node.0.name (str) = one'
 write_plan 'steps: [{op: reload, keys: [{key: totem.a, value: "binary:00"}]}]'
 run 2 --corosync --plan="$work/plan.yaml" -- true
-says 'step 0 (reload): corosync.conf cannot hold the value of totem.a'
+says 'step 0 (reload): corosync.conf cannot store the value of totem.a'
 
 test_case 'faults of the service are injected as in the simulated one'
 

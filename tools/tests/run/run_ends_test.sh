@@ -90,7 +90,7 @@ run 0 --plan="$work/plan.yaml" -- $clocks differ
 prints_just '0 0 0 0 0 1 1'
 write_plan 'clock: {reading: 2s}'
 run 2 --plan="$work/plan.yaml" -- true
-says 'plan.yaml:2:18: "2s" is out of place; expected a duration of at most 1s'
+says 'plan.yaml:2:18: invalid value "2s"; expected a duration of at most 1s'
 write_plan 'clock: {readings: 1ns}'
 run 2 --plan="$work/plan.yaml" -- true
 says 'did you mean "reading"?'

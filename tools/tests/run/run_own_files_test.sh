@@ -49,7 +49,7 @@ run 1 -- mknod "$work/device" c 1 3
 device=$(find /dev -maxdepth 1 \( -type b -o -name kmsg -o -name fuse -o -name mem \) -print -quit)
 if [[ -n $device ]]; then
   run 1 -- head -c 0 "$device"
-  says "$device is a device of the machine"
+  says "$device is a real device"
 else
   echo 'SKIPPED a device that is refused: the machine has none'
 fi

@@ -18,9 +18,9 @@ prints_just "$sampler a b=c"
 SAMPLER=here run 1 --env=SAMPLER -- $sampler name
 prints_just "$sampler here"
 run 2 --env=SAMPLER -- $sampler name
-says '"SAMPLER" is not set here'
+says '"SAMPLER" is not set'
 run 2 --env==x -- $sampler name
-says 'has no name'
+says 'missing variable name'
 run 0 -- corosync-cmapctl -h
 prints 'usage:  corosync-cmapctl '
 
@@ -86,7 +86,7 @@ says 'step 2, service, had no effect: the service was dead'
 [[ $err != *'step '[13]* ]] || fail "$last" "$err"
 says 'never switched to another thread'
 says 'switch 0 of `schedule` had no effect'
-says 'note: standard input holds 64 KiB'
+says 'standard input buffers only 64 KiB'
 write_plan 'schedule: {one_in: 1, switches: [{task: 1}]}'
 run 0 --strict --plan="$work/plan.yaml" -- fixtures/programs/joins_threads
 if [[ -x /usr/sbin/corosync ]]; then
@@ -190,7 +190,7 @@ says 'unknown option "--servce"'
 run 2 corosync-cmapctl -g test.a
 says 'options of the program go after --, as in run -- corosync-cmapctl -g'
 run 2 --until=106751d -- true
-says 'is longer than a run can be'
+says 'is too long; expected at most'
 for wrong in 'fault: service.kill, nth: 1' 'fault: service.reply.error, nth: 1, error: TRY_AGAIN'; do
   printf 'cmapsim: 1\nfaults: [{%s}]\n' "$wrong" >"$work/wrong.yaml"
   run 2 --plan="$work/wrong.yaml" -- true

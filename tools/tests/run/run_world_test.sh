@@ -135,7 +135,7 @@ time.sleep(1000)'
 says 'limit processes'
 leaves_nothing
 run 2 -- python3 -c 'import ctypes; ctypes.CDLL(None).syscall(134)'
-says 'python3: makes the system call uselib, which a world does not know'
+says 'python3 made the system call uselib, which is not supported'
 
 # A child that borrows its parent's memory waits for another process, or does not begin.
 run 0 -- python3 -c 'import os, subprocess, sys, time

@@ -38,7 +38,7 @@ limited() { # OPTION VALUE STATUS TEXT ARGUMENT...
 }
 opens='import os; [os.open("/", os.O_RDONLY) for _ in range(600)]'
 limited -n 64 2 'ulimit -n 1024' run -- true
-limited -n 300 2 'python3 got no descriptor' run -- python3 -c "$opens"
+limited -n 300 2 'python3 could not get a file descriptor' run -- python3 -c "$opens"
 limited -f 1000 2 'ulimit -f ' run -- true
 check=(check --transport=shm --clause=cmap_dec.decreases --cases=10 --findings="$work/findings")
 limited -f 1000 2 'raise it with ulimit -f 1048576' "${check[@]}"

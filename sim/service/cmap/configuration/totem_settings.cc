@@ -67,7 +67,7 @@ uint32_t NumberNamed(std::string_view name, const std::vector<TotemSetting>& set
   const auto at = std::find_if(settings.rbegin(), settings.rend(), [name](const TotemSetting& s) {
     return std::string_view(s.key).substr(kRuntime.size()) == name;
   });
-  CheckInvariant(at != settings.rend(), "a setting of totem is missing");
+  CheckInvariant(at != settings.rend(), "a totem setting is missing");
   return NumberOf(at->value.bytes);
 }
 

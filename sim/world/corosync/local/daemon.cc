@@ -135,8 +135,8 @@ ErrorOr<void> Daemon::Start() {
   if (running()) return {};
   if (Handshake("cmap", 0) != HandshakeResult::kNobody) {
     return Error(
-        "another service answers to cmap in this network namespace: enter a sandbox of its own "
-        "first");
+        "another cmap service is already running in this network namespace; start the daemon in a "
+        "separate sandbox");
   }
   if (!IsCorosync()) return StartService();
   for (crypto_ = LearnedCrypto(options_.binary);; ++crypto_) {
@@ -151,8 +151,8 @@ ErrorOr<void> Daemon::Start() {
     if (!refused || crypto_ + 1 == kCryptos.size()) {
       if (refused && crypto_ > 0) {
         started.error() +=
-            "  with encryption it does not start either: install the crypto plugin of the knet "
-            "library that it uses (Debian: libknet1), or build it with --enable-unencrypted\n";
+            "  the daemon does not start with encryption either; install the crypto plugin for its "
+            "knet library (Debian: libknet1), or build it with --enable-unencrypted\n";
       }
       return started;
     }
@@ -217,7 +217,7 @@ ErrorOr<void> Daemon::WriteFile(const char* name, const std::string& text) const
   file << text;
   file.close();
   if (file) return {};
-  return Error("cannot write " + path + ": give the daemon a writable directory");
+  return Error("cannot write " + path + "; the daemon needs a writable directory");
 }
 
 void Daemon::RunDaemon(int failure_pipe, int log) const {
@@ -257,7 +257,7 @@ ErrorOr<void> Daemon::Launch() {
   const int log = open(options_.log_path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
   if (log < 0) {
     return Error("cannot open the log of " + name() + ", " + options_.log_path + ": " +
-                 strerror(errno) + "; name a writable file");
+                 strerror(errno) + "; choose a writable file");
   }
   log_start_ = lseek(log, 0, SEEK_END);
   std::array<int, 2> failure;
@@ -292,8 +292,8 @@ ErrorOr<void> Daemon::Launch() {
     return Error(std::string("cannot execute /bin/sh: ") + strerror(launching.error));
   }
   return Error("cannot execute " + options_.binary + ": " + strerror(launching.error) +
-               "; install the package corosync, which starts the daemon unless you first run "
-               "systemctl mask corosync, or name the daemon with --corosync=PATH");
+               "; install the package corosync (run systemctl mask corosync first, or the daemon "
+               "will start), or select a daemon with --corosync=PATH");
 }
 
 ErrorOr<void> Daemon::WaitUntilReady() {
@@ -305,8 +305,8 @@ ErrorOr<void> Daemon::WaitUntilReady() {
         std::chrono::duration_cast<std::chrono::milliseconds>(deadline - Clock::now());
     if (left.count() <= 0) {
       constexpr std::array<const char*, 4> kWhy = {
-          "its socket cmap is not there", "it refuses clients", "it does not answer clients",
-          "it takes clients"};
+          "its cmap socket does not exist", "it refuses connections",
+          "it does not respond to clients", "it accepts connections"};
       return Error(WithLog(name() + " is not ready after " +
                            std::to_string(options_.ready_timeout.count()) +
                            " ms: " + kWhy[static_cast<size_t>(last)]));
@@ -382,7 +382,7 @@ std::string Daemon::WithLog(const std::string& what) const {
   std::string report;
   for (const std::string& line : SanitizerReportIn(LastLogLines(SIZE_MAX)))
     report += "  " + line + "\n";
-  if (!report.empty()) return what + "; a sanitizer has reported:\n" + report;
+  if (!report.empty()) return what + "; a sanitizer reported:\n" + report;
   const std::string lines = LastLogLines();
   return what + (lines.empty() ? "; its log is empty" : "; the last lines of its log:\n" + lines);
 }

@@ -100,7 +100,7 @@ ErrorOr<void> CreateInShadowDirectory(const fs::path& directory, const fs::path&
   const fs::path shadow = fs::path(scratch) / "places";
   if (auto made = MakeShadow(real, shadow); !made) return made;
   fs::create_directories(shadow / rest, error);
-  if (error) return Error("making " + directory.string() + ": " + error.message());
+  if (error) return Error("creating " + directory.string() + ": " + error.message());
   if (real == "/") {
     if (chroot(shadow.c_str()) == 0 && chdir("/") == 0) return {};
     return SystemError("chroot");
@@ -121,7 +121,7 @@ ErrorOr<void> MakeOwnDirectory(const std::string& directory, const std::string& 
   const fs::path wanted = fs::path(directory).lexically_normal();
   const fs::path above = NearestExistingAncestor(wanted);
   const fs::path real = fs::canonical(above, error);
-  if (error) return Error("looking for " + above.string() + ": " + error.message());
+  if (error) return Error("resolving " + above.string() + ": " + error.message());
   if (IsIn(real, "/run")) {
     fs::create_directories(wanted, error);
     return {};

@@ -77,7 +77,7 @@ bool HasFormed(const Node& node, int started, CorosyncClient& client) {
 // The timeout is a signal, because a daemon may take a request and never answer.
 void OnAlarm(int /*signal*/) {
   Say("corosync is not quorate after " + std::to_string(kPatience / kSecond) +
-      " s of virtual time; its last lines:");
+      " s of virtual time; the last lines of its log:");
   ShowLog(0);
   _exit(1);
 }
@@ -133,8 +133,8 @@ int ServeCorosync(int ready, int input) {
   const Plan plan = AwaitPlan(ready);
   if (NeedsShim(plan) && !CorosyncStateOf(TheMemory()).attached) {
     GiveUp(std::string(CorosyncStateOf(TheMemory()).daemon.c_str()) +
-           ": faults of the service cannot be injected into it; expected a daemon that loads "
-           "libqb.so");
+           ": cannot inject service faults into this daemon; use a build that is dynamically "
+           "linked with libqb.so");
   }
   ProgramSteps steps(plan, nodes, client, input);
   steps.BeginRun();

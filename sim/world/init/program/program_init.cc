@@ -61,7 +61,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   CallKernel(kPassGate);
   // The service writes to the leader only in answer to a step or a request.
   RunningThread().only_listens = !adopts && plan.steps.empty();
-  CheckInvariant(service.Run(TheInit().program_start), "the simulated service has crashed");
+  CheckInvariant(service.Run(TheInit().program_start), "the simulated service crashed");
   if (TheConfig().wants_keys) service.TellLastKeys();
   _exit(0);
 }
@@ -123,7 +123,8 @@ pid_t AdoptProcess() {
   thread.waited = TheProgram().last_event = TheClock().now;
   thread.of_program = true;
   thread.process = thread.number = ++TheProcesses().last_number;
-  if (!thread.state.ChangeTo(State::kReady)) GiveUp("the adopted process gets no thread");
+  if (!thread.state.ChangeTo(State::kReady))
+    GiveUp("cannot allocate a thread for the test process");
   TheAdopted().thread = static_cast<uint32_t>(TheScheduler().top);
   return thread.number;
 }

@@ -262,8 +262,9 @@ void ProgramSteps::RunStepAsPeer(int64_t index) {
     if (state_.prepares) client.AwaitDaemon();
     const std::string result = client.CarryOut(op, key, value...);
     if (result == "CS_OK" || state_.prepares) return;
-    TheProgram().Note(std::string("told corosync refuses ") + (op == Op::kSet ? "" : "to remove ") +
-                      "the initial key " + key + ": " + result + "\n");
+    TheProgram().Note(std::string("told corosync refused to ") +
+                      (op == Op::kSet ? "set " : "remove ") + "the initial key " + key + ": " +
+                      result + "\n");
   };
   for (const std::string& key : plan_.removed_keys) change(Op::kDelete, key);
   for (const FirstKey& first : FirstKeys(plan_)) change(Op::kSet, first.key, first.value);

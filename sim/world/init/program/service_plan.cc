@@ -17,7 +17,7 @@ Plan AwaitPlan(int ready) {
   close(ready);
   CallKernel(kAwaitGate);
   auto plan = DecodePlan(ScenarioOf(TheMemory()));
-  if (!plan) GiveUp("the plan cannot be decoded: the parts of cmapsim are of different builds");
+  if (!plan) GiveUp("cannot decode the plan: cmapsim's components are from different builds");
   return std::move(*plan);
 }
 

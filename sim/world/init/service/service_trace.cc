@@ -123,7 +123,8 @@ void ServiceTrace::Reach(const Step& step) {
   const bool is_closed = written < 0 && errno != EAGAIN;
   signal(SIGPIPE, before);
   if (!is_closed && written != static_cast<ssize_t>(bytes.size())) {
-    TheProgram().Note("told standard input holds 64 KiB; some of the plan's is lost\n");
+    TheProgram().Note(
+        "told some of the plan's input was lost, because standard input buffers only 64 KiB\n");
   }
   if (--inputs_left_ > 0 || input_ < 0) return;
   close(input_);

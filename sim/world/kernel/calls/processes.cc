@@ -226,7 +226,7 @@ void NoteIgnoredSetId(const char* name, const struct stat& status) {
   const bool other_group = (status.st_mode & S_ISGID) != 0 && status.st_gid != Syscall(SYS_getegid);
   if (!other_user && !other_group) return;
   Path note("told ");
-  note << name << " is set-user-ID or set-group-ID, and ran without these rights\n";
+  note << name << " is set-user-ID or set-group-ID, but ran without those privileges\n";
   TheProgram().Note(note.view());
 }
 

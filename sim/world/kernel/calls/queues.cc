@@ -25,8 +25,8 @@ namespace {
 void RequireIpcNamespace() {
   if (TheConfig().has_namespaces) return;
   Text<256> message(Me().program.data());
-  message << " uses System V IPC or a message queue, and this world has no Linux namespaces for "
-             "that; expected a machine that allows them (docs/reference/world.md#namespaces)";
+  message << " uses System V IPC or a message queue, which requires Linux namespaces; run it on a "
+             "machine that allows them (docs/reference/world.md#namespaces)";
   GiveUp(message.view());
 }
 
@@ -50,7 +50,7 @@ long TranslateIpcPids(const Call& call, long result) {
 
 long OnSharedObject(Call& call) {
   RequireIpcNamespace();
-  NoteLastingObstacle("a program has used objects of System V, or queues");
+  NoteLastingObstacle("a program used System V IPC or a message queue");
   if (call.number == SYS_shmdt) MeasurePeaksIfGrown();
   const long result = TranslateIpcPids(call, call.Pass());
   Wake(kData | kSpace);

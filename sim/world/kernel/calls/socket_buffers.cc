@@ -108,7 +108,7 @@ long SendLarge(const Call& call) {
   Syscall(SYS_fchmod, file, 0644);  // whatever the sender's umask is
   if (Syscall(SYS_writev, file, parts.data(), parts.size()) != static_cast<long>(size)) {
     GiveUpIfShmIsFull();
-    GiveUp("a datagram of more than 416 KiB could not be kept in /dev/shm");
+    GiveUp("cannot store a datagram of more than 416 KiB in /dev/shm");
   }
   Syscall(SYS_close, file);
   Wake(kData);

@@ -63,7 +63,7 @@ void CarryOut(uint32_t request) {
 // Returns when the thread has carried the request out.
 void RunRequestIn(Thread& thread, uint32_t request) {
   if (&thread == &Me()) return CarryOut(request);
-  if (!SendRequestAndWait(thread, request)) Refuse("a process has ended");
+  if (!SendRequestAndWait(thread, request)) Refuse("a process exited");
 }
 
 // Only the listed calls can resume in a restored world: others keep Linux's old names or numbers.
@@ -84,8 +84,9 @@ void ListProcesses() {
     const Thread& thread = ThreadAt(i);
     if (thread.state == State::kFree) continue;
     if (!CanResumeAfterRestore(thread))
-      Refuse("a thread is stopped, or in a call that cannot be saved");
-    if (LivingThread(thread.pid)->tid != thread.pid) Refuse("a process has lost its first thread");
+      Refuse("a thread is stopped, or is in a call that cannot be saved");
+    if (LivingThread(thread.pid)->tid != thread.pid)
+      Refuse("the main thread of a process has exited");
     if (thread.tid != thread.pid) continue;
     SavedProcess& process = TheImage().processes.Add();
     process.thread = i;
@@ -128,7 +129,7 @@ void AwaitRestoredThreads() {
   const timespec patience = ToTimespec(60 * kSecond);
   for (uint32_t count = 0; (count = restored) != others;) {
     if (Syscall(SYS_futex, &restored, FUTEX_WAIT, count, &patience) == -ETIMEDOUT) {
-      Refuse("a process has ended");
+      Refuse("a process exited");
     }
   }
   restored = 0;
@@ -137,7 +138,7 @@ void AwaitRestoredThreads() {
 }  // namespace
 
 void TakeCheckpoint() {
-  if (Own().index != 0) Refuse("only the first thread of a world takes a checkpoint");
+  if (Own().index != 0) Refuse("only the first thread in a world can take a checkpoint");
   MakeImage();
   ListProcesses();
   SaveGivenFiles();
@@ -170,7 +171,7 @@ void RestoreCheckpoint() {
   // Children inherit the rdtsc trap, and also the interception of calls if seccomp does it.
   Syscall(SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV);
   TheProcesses().filtered = false;
-  Must(CatchCalls(), "catching calls");
+  Must(CatchCalls(), "intercepting system calls");
   MapImageToRestore();
   RestoreFiles();
   RestoreOpenFiles();

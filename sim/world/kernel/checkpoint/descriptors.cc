@@ -33,7 +33,7 @@ constexpr long kFirstMark = long{1} << 40;
 // What follows the name in a text of /proc/self/fdinfo.
 uint64_t FieldOf(std::string_view facts, std::string_view name, uint64_t base) {
   const size_t at = facts.find(name);
-  if (at == facts.npos) Refuse("Linux does not report enough about a descriptor");
+  if (at == facts.npos) Refuse("/proc/self/fdinfo has too little information about a descriptor");
   facts.remove_prefix(at + name.size());
   return TakeNumber(facts, base);
 }
@@ -102,7 +102,7 @@ class DescriptorSaver {
       if (OpenFile* const known = Find(kind, id)) return *known;
     }
     const uint64_t count = FieldOf(facts_, "eventfd-count:", 16);
-    if (count > INT32_MAX) Refuse("a descriptor has something to read");
+    if (count > INT32_MAX) Refuse("a descriptor has unread data");
     // Not every Linux shows EFD_SEMAPHORE in fdinfo, so test it: a semaphore's read takes only 1.
     uint64_t taken = 2;
     Syscall(SYS_write, fd_, &taken, sizeof taken);
@@ -119,7 +119,7 @@ class DescriptorSaver {
     pollfd polled = {fd_, POLLIN, 0};
     Syscall(SYS_poll, &polled, 1, 0);
     if ((polled.revents & POLLIN) != 0) {
-      Refuse((Text<128>(Me().program.data()) << " can read from " << name).view());
+      Refuse((Text<128>(Me().program.data()) << " has unread data in " << name).view());
     }
     if (name.starts_with("pipe:")) {
       const auto size = static_cast<uint64_t>(Syscall(SYS_fcntl, fd_, F_GETPIPE_SZ));
@@ -140,7 +140,7 @@ class DescriptorSaver {
     if (name == "anon_inode:[signalfd]") {
       return AddUnshared(OpenFile::kSignals, FieldOf(facts_, "sigmask:", 16));
     }
-    Refuse((Text<128>("a descriptor leads to ") << name).view());
+    Refuse((Text<128>("a descriptor refers to ") << name).view());
   }
 
   // "tfd:  5 events:  19 data:  500000003  pos:0 ino:2a1 sdev:9"
@@ -148,7 +148,7 @@ class DescriptorSaver {
     const auto fd = static_cast<int>(FieldOf(line, "tfd:", 10));
     struct stat status = {};
     if (Syscall(SYS_fstat, fd, &status) != 0 || status.st_ino != FieldOf(line, "ino:", 16)) {
-      Refuse("an epoll instance watches a descriptor that is closed");
+      Refuse("an epoll instance is watching a closed descriptor");
     }
     const auto events = static_cast<uint32_t>(FieldOf(line, "events:", 16));
     TheImage().watches.Add() = {fd_, fd, {events, {.u64 = FieldOf(line, "data:", 16)}}};
@@ -185,7 +185,7 @@ void MakePipe(const OpenFile& like) {
   for (OpenFile& open : TheImage().opened.All()) {
     if (open.kind != OpenFile::kPipe || open.identity != like.identity) continue;
     int& end = ends[(open.flags & O_ACCMODE) == O_RDONLY ? 0 : 1];
-    if (end < 0 || (open.flags & O_ACCMODE) == O_RDWR) Refuse("a pipe has been opened again");
+    if (end < 0 || (open.flags & O_ACCMODE) == O_RDWR) Refuse("a pipe was reopened");
     open.fd = MoveToSpareDescriptor(std::exchange(end, -1));
   }
   for (const int end : ends) Syscall(SYS_close, end);
@@ -238,7 +238,7 @@ void RestoreOpenFiles() {
     }
     if (open.fd == 0 && open.kind == OpenFile::kPipe) MakePipe(open);
     if (open.fd == 0)
-      open.fd = MoveToSpareDescriptor(Must(MakeAnonymousInodeFile(open), "making a descriptor"));
+      open.fd = MoveToSpareDescriptor(Must(MakeAnonymousInodeFile(open), "creating a descriptor"));
     Must(Syscall(SYS_fcntl, open.fd, F_SETFL, open.flags), "fcntl");
   }
 }

@@ -31,7 +31,7 @@ SavedFile& AddFile(SavedFile::Kind kind, uint64_t identity) {
 }
 
 SavedFile& AddNamedFile(uint64_t identity, std::string_view name) {
-  if (IsBelow(name, "/proc") || !name.starts_with('/')) Refuse("a file of /proc is open");
+  if (IsBelow(name, "/proc") || !name.starts_with('/')) Refuse("a file in /proc is open");
   SavedFile& file = AddFile(SavedFile::kNamed, identity);
   file.name = AddName(name);
   struct stat status = {};
@@ -44,7 +44,7 @@ SavedFile& AddNamedFile(uint64_t identity, std::string_view name) {
 // The file is mapped at `address` from its beginning on.
 SavedFile& AddNamelessFile(uint64_t identity, std::string_view name, uint64_t address,
                            uint64_t size) {
-  if (!IsPrivateToWorld(name)) Refuse("a file of the machine is in use, but has been removed");
+  if (!IsPrivateToWorld(name)) Refuse("a file outside the world was deleted while in use");
   SavedFile& file = AddFile(SavedFile::kNameless, identity);
   file.size = static_cast<int64_t>(size);
   const size_t first = TheImage().extents.size;
@@ -75,7 +75,7 @@ void CheckUnchanged(const SavedFile& file) {
   Syscall(SYS_lstat, file.name, &status);
   if (status.st_size != file.size || status.st_mtim.tv_sec != file.changed.tv_sec ||
       status.st_mtim.tv_nsec != file.changed.tv_nsec) {
-    Refuse("a file of the machine has changed");
+    Refuse("a file outside the world has changed");
   }
 }
 
@@ -106,7 +106,7 @@ SavedFile& SaveOpenFile(int fd, std::string_view name) {
   constexpr uint64_t kOfMemory = 1;
   if (S_ISCHR(status.st_mode) && status.st_rdev >> 8 != kOfMemory) Refuse("a terminal is open");
   if (!name.ends_with(kDeleted)) return AddNamedFile(identity, name);
-  if (!name.starts_with("/memfd:")) Refuse("an open file has been removed");
+  if (!name.starts_with("/memfd:")) Refuse("an open file was deleted");
   const auto readable =
       static_cast<int>(Must(Syscall(SYS_open, LinkOfDescriptor(fd).c_str(), O_RDONLY), "open"));
   const uint64_t address = MapWhole(readable, status.st_size, PROT_READ);
@@ -124,7 +124,7 @@ SavedFile& SaveMappedFile(const SavedRegion& region, uint64_t identity, std::str
   if (known != nullptr && (known->kind != SavedFile::kNamed || known->name == name)) {
     const bool is_saved = known->kind != SavedFile::kNameless ||
                           region.offset + size < static_cast<uint64_t>(known->size) + kPage;
-    if (!is_saved) Refuse("a file without a name is mapped in parts");
+    if (!is_saved) Refuse("an anonymous file is only partly mapped");
     return *known;
   }
   if (!name.ends_with(kDeleted)) return AddNamedFile(identity, name);

@@ -40,7 +40,7 @@ void Refuse(std::string_view obstacle) {
 long Must(long result, std::string_view call) {
   if (result >= 0) return result;
   Text<128> obstacle(call);
-  Refuse((obstacle << " fails with errno " << static_cast<uint64_t>(-result)).view());
+  Refuse((obstacle << " failed with errno " << static_cast<uint64_t>(-result)).view());
 }
 
 void MakeImage() {
@@ -108,7 +108,7 @@ std::span<Extent> FinishExtents(size_t first, uint64_t shift) {
     if (image.end - kImageAt - sizeof(Image) > kLargestCheckpoint) Refuse("the world is too large");
     const long written =
         Syscall(SYS_pwrite64, kMemoryFd, extent.place + shift, extent.size, extent.at);
-    if (written != static_cast<long>(extent.size)) Refuse("the checkpoint has no space");
+    if (written != static_cast<long>(extent.size)) Refuse("there is no space for the checkpoint");
   }
   return image.extents.From(first);
 }
@@ -134,7 +134,7 @@ bool IsZeroPage(uint64_t address) {
 
 std::string_view ReadIntoScratch(const char* path) {
   auto& scratch = TheImage().scratch;
-  const long fd = Must(Syscall(SYS_open, path, O_RDONLY | O_CLOEXEC), "opening a file of /proc");
+  const long fd = Must(Syscall(SYS_open, path, O_RDONLY | O_CLOEXEC), "opening a file in /proc");
   size_t size = 0;
   while (const long more =
              Must(Syscall(SYS_read, fd, scratch.data() + size, scratch.size() - size), "read")) {

@@ -26,7 +26,7 @@ void NoteInheritedDescriptors() {
     const struct stat status = StatusOfDescriptor(fd);
     // Files without a type, such as epoll instances, share one inode and cannot be told apart.
     if ((status.st_mode & S_IFMT) == 0 || state.inherited_count == state.inherited.size()) {
-      return NoteLastingObstacle("cmapsim has inherited unusual descriptors, or too many");
+      return NoteLastingObstacle("cmapsim inherited unsupported descriptors, or too many");
     }
     state.inherited[state.inherited_count++] = {fd, IdentityOf(status)};
   });
@@ -36,7 +36,7 @@ void NoteForCheckpoint(const Call& call) {
   if (TheCheckpoint().wanted == 0) return;
   if (call.number == SYS_listen) NoteBacklog(FactsOf(call.Int(0)).inode, call.Int(1));
   if (call.number == SYS_setsockopt && !IsSavedOption(call.Int(1), call.Int(2))) {
-    NoteLastingObstacle("a Unix socket has an unusual option");
+    NoteLastingObstacle("a Unix socket has an unsupported option");
   }
   if (call.number == SYS_madvise &&
       (call.Int(2) == MADV_DONTFORK || call.Int(2) == MADV_WIPEONFORK)) {
@@ -60,7 +60,7 @@ int BacklogOf(uint64_t socket) {
     const Listener& listener = state.listeners[i % state.listeners.size()];
     if (listener.file == socket) return listener.backlog;
   }
-  Refuse("the length of a socket's queue is not known");
+  Refuse("the backlog of a listening socket is unknown");
 }
 
 }  // namespace kernel

@@ -82,7 +82,7 @@ void CheckProcessTree() {
     if (parent == nullptr ||
         (process.session != process.pid && process.session != parent->session) ||
         (process.group != process.pid && process.group != parent->group)) {
-      Refuse("a process has the session or group of another one than its parent");
+      Refuse("a process is in a different session or process group from its parent");
     }
   }
 }

@@ -78,10 +78,11 @@ void MakeSocket(OpenFile& open) {
     open.fd = NewSocketLike(socket);
     return;
   }
-  if (socket.other_end == nullptr) Refuse("a connection leads out of the world");
+  if (socket.other_end == nullptr) Refuse("a socket is connected to a peer outside the world");
   OpenFile& other = *socket.other_end;
   if (socket.type != SOCK_DGRAM && (socket.name.size != 0 || other.socket->name.size != 0)) {
-    if (socket.name.size != 0 && other.socket->name.size != 0) Refuse("a client has a name");
+    if (socket.name.size != 0 && other.socket->name.size != 0)
+      Refuse("a client socket is bound to a name");
     return socket.name.size != 0 ? AcceptAgain(open, other) : AcceptAgain(other, open);
   }
   std::array<int, 2> ends = {};
@@ -147,7 +148,8 @@ bool IsSavedOption(int level, int option) {
 void SaveSocket(int fd, OpenFile& open) {
   SavedSocket& socket = TheImage().sockets.Add();
   open.socket = &socket;
-  if (OptionOfSocket<int>(fd, SO_DOMAIN) != AF_UNIX) Refuse("a socket is not of the world");
+  if (OptionOfSocket<int>(fd, SO_DOMAIN) != AF_UNIX)
+    Refuse("a socket does not belong to the world");
   socket.type = OptionOfSocket<int>(fd, SO_TYPE);
   socket.listens = OptionOfSocket<int>(fd, SO_ACCEPTCONN) != 0;
   if (socket.listens) socket.backlog = BacklogOf(open.identity);
@@ -167,12 +169,12 @@ void SaveSocket(int fd, OpenFile& open) {
   for (SavedSocket& other : TheImage().sockets.All()) {
     if (&other != &socket && HoldsName(socket) && HoldsName(other) &&
         std::memcmp(&other.name.address, &socket.name.address, sizeof other.name.address) == 0) {
-      Refuse("a socket has taken the file of another one");
+      Refuse("two sockets are bound to the same path");
     }
   }
   const std::string_view path = socket.name.size == 0 ? "" : PathOf(socket.name);
   if (!path.empty() && (!IsPrivateToWorld(path) || path.ends_with("/.socket"))) {
-    Refuse("a socket has a relative or long name");
+    Refuse("a socket's path is relative or too long");
   }
 }
 

@@ -124,7 +124,7 @@ void RestoreThreadFacts(const ThreadFacts& facts) {
   // These two come after the credentials, because a change of those resets them.
   Syscall(SYS_prctl, PR_SET_PDEATHSIG, facts.death_signal);
   Syscall(SYS_prctl, PR_SET_DUMPABLE, facts.is_dumpable);
-  Must(CatchCalls(), "catching calls");
+  Must(CatchCalls(), "intercepting system calls");
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &facts.blocked, nullptr, kMaskSize);
 }
 

@@ -192,12 +192,12 @@ bool AddWhiteoutsBelow(Pair& pair) {
 // Tells the user of a failed copy-up, or gives up if /dev/shm is full. Returns `error`.
 long ReportIfCopyUpFailed(const FileEntry& entry, long error) {
   if (error == 0 || error == -EMFILE) return error;
-  Path note(error == -ENOSPC ? "this machine is too small: /dev/shm has no space for a copy of "
-                             : "told a change of ");
+  Path note(error == -ENOSPC ? "insufficient system resources: no space in /dev/shm for a copy of "
+                             : "told a change to ");
   note << entry.path.view();
   if (error == -ENOSPC)
-    GiveUp((note << "; give it more, or name the directory in --writable").view());
-  note << " failed, because the file could not be copied into the run's own layer\n";
+    GiveUp((note << "; enlarge /dev/shm, or pass the file's directory to --writable").view());
+  note << " failed, because the file could not be copied to the run's overlay\n";
   TheProgram().Note(note.view());
   return error;
 }

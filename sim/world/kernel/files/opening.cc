@@ -34,7 +34,7 @@ bool IsHarmless(const struct stat& device) {
 
 long RefuseDevice(const FileEntry& entry) {
   Path note("told ");
-  note << entry.path.view() << " is a device of the machine, which a world does not open\n";
+  note << entry.path.view() << " is a real device, which cannot be opened in a world\n";
   TheProgram().Note(note.view());
   return -EACCES;
 }

@@ -30,7 +30,7 @@ void CopyFile(const char* from, const char* to) {
   if (source < 0) return;
   const long target = Syscall(SYS_open, to, O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
   if (target >= 0 && CopyData(source, target) == -ENOSPC)
-    GiveUp("this machine is too small: /dev/shm has no space for the disks of the nodes");
+    GiveUp("insufficient system resources: no space in /dev/shm for the nodes' disks");
   Syscall(SYS_close, source);
   if (target >= 0) Syscall(SYS_close, target);
 }

@@ -56,11 +56,12 @@ class RunQueue {
   // Returns which invariant a switch to this thread would break, or nothing. `last_switch` is the
   // instant of the switch before.
   [[nodiscard]] std::string_view InvariantBrokenBySwitch(int to, Nanos last_switch) const {
-    if (now_ < last_switch) return "time has gone back";
+    if (now_ < last_switch) return "time went backwards";
     const State state = At(to).state;
-    if (state != State::kReady && state != State::kWaits) return "the next thread cannot run";
+    if (state != State::kReady && state != State::kWaits) return "the next thread is not runnable";
     const auto runs = [this](int index) { return At(index).state == State::kRuns; };
-    return waits_.FindNotWaiting(0, top(), runs) >= 0 ? "two threads would run" : "";
+    return waits_.FindNotWaiting(0, top(), runs) >= 0 ? "two threads would run at the same time"
+                                                      : "";
   }
 
  private:

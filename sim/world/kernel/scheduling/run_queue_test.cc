@@ -94,10 +94,10 @@ TEST_F(RunQueueTest, TheIndexLeavesOutThreadsThatWaitLonger) {
 TEST_F(RunQueueTest, EachInvariantIsNamed) {
   Waiting(0, 5);
   EXPECT_EQ(At(7).InvariantBrokenBySwitch(0, 7), "");
-  EXPECT_EQ(At(6).InvariantBrokenBySwitch(0, 7), "time has gone back");
-  EXPECT_EQ(At(7).InvariantBrokenBySwitch(1, 7), "the next thread cannot run");
+  EXPECT_EQ(At(6).InvariantBrokenBySwitch(0, 7), "time went backwards");
+  EXPECT_EQ(At(7).InvariantBrokenBySwitch(1, 7), "the next thread is not runnable");
   Put(3, State::kRuns);
-  EXPECT_EQ(At(7).InvariantBrokenBySwitch(0, 7), "two threads would run");
+  EXPECT_EQ(At(7).InvariantBrokenBySwitch(0, 7), "two threads would run at the same time");
 }
 
 }  // namespace

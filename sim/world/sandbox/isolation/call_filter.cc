@@ -70,13 +70,13 @@ ErrorOr<CallFilter> MakeCallFilter(const CallFilterOptions& options) {
   const Context context(seccomp_init(SCMP_ACT_ALLOW), &seccomp_release);
   const int error = context == nullptr ? -ENOMEM : AddRules(context.get(), options);
   if (error != 0) {
-    return Error(std::string("libseccomp cannot make the filter: ") + std::strerror(-error));
+    return Error(std::string("libseccomp cannot create the filter: ") + std::strerror(-error));
   }
   const MemoryFile file("cmapsim-filter");
   const bool exported = file.fd() >= 0 && seccomp_export_bpf(context.get(), file.fd()) == 0;
   const std::string bytes = exported ? file.Read() : "";
   CallFilter filter(bytes.size() / sizeof(sock_filter));
-  if (filter.empty()) return Error("libseccomp gave no filter out");
+  if (filter.empty()) return Error("libseccomp cannot export the filter");
   std::memcpy(filter.data(), bytes.data(), filter.size() * sizeof(sock_filter));
   return filter;
 }

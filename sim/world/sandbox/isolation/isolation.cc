@@ -22,8 +22,8 @@ inline namespace sandbox {
 namespace {
 
 constexpr char kRemedy[] =
-    "; expected namespaces or seccomp's user notification (Linux 5.5): in a container allow one of "
-    "them, as with docker run --security-opt seccomp=unconfined";
+    "; cmapsim needs namespaces or seccomp user notification (Linux 5.5); in a container, allow "
+    "one of them, for example with docker run --security-opt seccomp=unconfined";
 
 // Closes the command's own descriptors in the launcher. Otherwise a pipe that the command closes
 // would stay open here, and its reader would not see the end.
@@ -78,7 +78,7 @@ ErrorOr<std::unique_ptr<Isolation>> Isolation::Enter(const IsolationOptions& opt
   if (!sandbox) return Error(sandbox.error());
   isolation->sandbox_ = *sandbox;
   Message message;
-  if (!ReceiveMessage(control[0], message)) return Error("the process in the sandbox ended");
+  if (!ReceiveMessage(control[0], message)) return Error("the sandbox process exited unexpectedly");
   if (message.As<LauncherReply>().kind == LauncherReply::kFailed) {
     return Error(message.TextAfter<LauncherReply>());
   }
@@ -103,7 +103,8 @@ ErrorOr<void> Isolation::Start(const IsolatedStart& start) {
     return Error("too many descriptors for a program; expected at most 15");
   }
   const MemoryFile words_file("cmapsim-start");
-  if (!words_file.Fill(BytesOfWords(words))) return Error("no memory for the program's arguments");
+  if (!words_file.Fill(BytesOfWords(words)))
+    return Error("cannot allocate memory for the program's arguments");
   std::vector<int> descriptors = {words_file.fd()};
   for (size_t i = 0; i < start.descriptors.size(); ++i) {
     descriptors.push_back(start.descriptors[i].first);
@@ -112,7 +113,7 @@ ErrorOr<void> Isolation::Start(const IsolatedStart& start) {
   const bool sent = SendMessage(control_, &request, sizeof request, {}, descriptors);
   Message message;
   if (!sent || !ReceiveMessage(control_, message)) {
-    return Error("the keeper of the sandbox was killed before the program began; run it again");
+    return Error("the sandbox-keeper process was killed before the program started; try again");
   }
   const auto reply = message.As<LauncherReply>();
   const bool isolated = reply.error == 0 || namespaces() != NamespaceKind::kNone;
@@ -123,7 +124,7 @@ ErrorOr<void> Isolation::Start(const IsolatedStart& start) {
   }
   IsolatedEnd end;
   (void)Ended(end, -1);
-  return Error("programs cannot be kept from a real corosync here: namespaces: " +
+  return Error("cannot isolate programs from a real corosync on this machine: namespaces: " +
                sandbox_.no_namespaces + "; seccomp: " + std::strerror(reply.error) + kRemedy);
 }
 

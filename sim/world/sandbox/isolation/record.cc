@@ -14,15 +14,16 @@ struct Phrases {
 // In the order of RefusedAction.
 constexpr Phrases kPhrases[] = {
     {"connection to a corosync service", "connections to corosync services"},
-    {"use of a libqb file of another process", "uses of libqb files of other processes"},
-    {"start of a 32-bit program, whose calls cannot be seen",
-     "starts of 32-bit programs, whose calls cannot be seen"},
-    {"system call by the 32-bit entry, which cannot be seen",
-     "system calls by the 32-bit entry, which cannot be seen"},
-    {"io_uring, whose calls cannot be seen", "io_urings, whose calls cannot be seen"},
-    {"signal to the process that cmapsim runs the program under",
-     "signals to the process that cmapsim runs the program under"},
-    {"call whose arguments may not be read", "calls whose arguments may not be read"}};
+    {"access to another process's libqb file", "accesses to other processes' libqb files"},
+    {"attempt to run a 32-bit program, which cmapsim cannot monitor",
+     "attempts to run 32-bit programs, which cmapsim cannot monitor"},
+    {"call to the 32-bit system call interface, which cmapsim cannot monitor",
+     "calls to the 32-bit system call interface, which cmapsim cannot monitor"},
+    {"use of io_uring, which cmapsim cannot monitor",
+     "uses of io_uring, which cmapsim cannot monitor"},
+    {"signal to cmapsim's supervising process", "signals to cmapsim's supervising process"},
+    {"call whose arguments cmapsim is not permitted to read",
+     "calls whose arguments cmapsim is not permitted to read"}};
 static_assert(std::size(kPhrases) == static_cast<size_t>(RefusedAction::kUnreadable) + 1);
 
 // "a, b, c, d and 3 more"; `more`: there are others that the record did not keep.
@@ -31,7 +32,7 @@ std::string List(const std::vector<std::string>& items, bool more) {
   const size_t named = std::min(items.size(), IsolationRecord::kNamed);
   for (size_t i = 0; i < named; ++i) text += (i == 0 ? "" : ", ") + items[i];
   if (items.size() > named) {
-    text += " and " + std::to_string(items.size() - named) + (more ? " and more" : " more");
+    text += (more ? " and at least " : " and ") + std::to_string(items.size() - named) + " more";
   }
   return text;
 }

@@ -19,7 +19,7 @@ TEST(IsolationRecordTest, Refusals) {
   record.Refuse(RefusedAction::kFile, "/dev/shm/qb-1", "/bin/rm");
   EXPECT_EQ(record.Sentences(),
             Lines({"refused 2 connections to corosync services: cmap, by /usr/sbin/cmapctl",
-                   "refused 1 use of a libqb file of another process: /dev/shm/qb-1, by /bin/rm"}));
+                   "refused 1 access to another process's libqb file: /dev/shm/qb-1, by /bin/rm"}));
   EXPECT_EQ(record.refused(), 3U);
 }
 
@@ -31,7 +31,7 @@ TEST(IsolationRecordTest, MemoryIsBounded) {
   }
   const Lines lines = record.Sentences();
   ASSERT_EQ(lines.size(), 1U);
-  EXPECT_TRUE(lines[0].ends_with(" and 60 and more")) << lines[0];
+  EXPECT_TRUE(lines[0].ends_with(" and at least 60 more")) << lines[0];
   EXPECT_TRUE(lines[0].starts_with("refused 1000 connections ")) << lines[0];
 }
 
