@@ -132,11 +132,10 @@ static void reexec_under_cmapsim(int argc, char** argv) {
   } else {
     execvp(command, arguments);
   }
-  fprintf(
-      stderr,
-      "cmapsim: these tests run under the command cmapsim, and %s cannot be started: %s; install "
-      "it, or name it by the variable CMAPSIM\n",
-      command, strerror(errno));
+  fprintf(stderr,
+          "cmapsim: these tests need the cmapsim command, but %s cannot be started: %s; install "
+          "cmapsim, or set the environment variable CMAPSIM to its path\n",
+          command, strerror(errno));
   _exit(2);
 }
 
@@ -148,8 +147,8 @@ static void refuse_death_test(int argc, char** argv) {
   for (int i = 1; i < argc; ++i) {
     if (strncmp(argv[i], flag, sizeof flag - 1) != 0 || strchr(argv[i], '|') == NULL) continue;
     fputs(
-        "cmapsim: the statement has not run, because the body has set the style threadsafe; "
-        "include <cmapsim/gtest.hpp>\n",
+        "cmapsim: the death test was not run, because the test set the death test style to "
+        "threadsafe; include <cmapsim/gtest.hpp>\n",
         stderr);
     dprintf(atoi(strrchr(argv[i], '|') + 1), "L");
     _exit(2);
@@ -211,8 +210,8 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
   }
   if (g_host == NULL || g_host->version != CMAPSIM_HOST_VERSION) {
     fputs(
-        "cmapsim: the command cmapsim does not fit the libcmapsim_test in this program; link the "
-        "program again, with the library that was installed with the command\n",
+        "cmapsim: this program was linked with an incompatible version of libcmapsim_test; relink "
+        "it with the library that was installed with the cmapsim command\n",
         stderr);
     _exit(2);
   }
@@ -258,10 +257,10 @@ static void call_and_collect_gtest_result(void* given) {
   if (g_has_failure || (!has_failed && (g_has_skip || !skips))) return;
   cmapsim_note(CMAPSIM_NOTE_GOOGLETEST, "!", 1);
   const enum cmapsim_kind failure = gtest_has_fatal() ? CMAPSIM_FATAL : CMAPSIM_FAILED;
-  g_host->report(has_failed ? failure : CMAPSIM_SKIPPED, "", 0,
-                 has_failed
-                     ? "an assertion of GoogleTest failed in the body, and has printed its message"
-                     : "the body has skipped the test");
+  g_host->report(
+      has_failed ? failure : CMAPSIM_SKIPPED, "", 0,
+      has_failed ? "A GoogleTest assertion failed in the test body; its message was printed above."
+                 : "The test was skipped.");
 }
 
 static const struct cmapsim_result* run_with(__typeof__(&cmapsim_run) run, const char* name,
@@ -286,10 +285,9 @@ static const struct cmapsim_host* host_requiring_body(const char* function) {
   static char message[512];
   if (g_host->in_body()) return g_host;
   snprintf(message, sizeof message,
-           "%s works only in a test's body; expected CMAPSIM_TEST for TEST, CMAPSIM_TEST_F for "
-           "TEST_F, CMAPSIM_TEST_P for TEST_P, CMAPSIM_START_TEST for START_TEST, "
-           "cmapsim_unit_test for cmocka_unit_test, or "
-           "cmapsim_run",
+           "%s can be called only inside a cmapsim test; use CMAPSIM_TEST instead of TEST "
+           "(likewise CMAPSIM_TEST_F and CMAPSIM_TEST_P), CMAPSIM_START_TEST with Check, "
+           "cmapsim_unit_test with cmocka, or cmapsim_run",
            function);
   if (g_on_wrong_use != NULL) g_on_wrong_use(message);
   fprintf(stderr, "cmapsim: %s\n", message);

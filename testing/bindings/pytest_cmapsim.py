@@ -1,4 +1,4 @@
-"""A pytest plugin that gives each test with the fixture `cmapsim` a simulated corosync of its own.
+"""A pytest plugin that gives each test that uses the fixture `cmapsim` its own simulated corosync.
 
     def test_follows_the_key(cmapsim):
         cmapsim.after(3600, lambda: cmapsim.set("app.limit", "uint32:7"))
@@ -146,9 +146,9 @@ def _failing_on_exception(function: Callable[[], object]) -> Any:
 
 @pytest.fixture
 def cmapsim() -> Simulator:
-    """Runs the test with a simulated corosync of its own, and controls that."""
+    """Gives the test its own simulated corosync, and returns an object that controls it."""
     if not _is_in_world:
-        message = "The fixture cmapsim was requested too late; name it as an argument, or with usefixtures."
+        message = "The fixture cmapsim was requested too late; request it as an argument or with usefixtures."
         pytest.fail(message, pytrace=False)
     return Simulator()
 
@@ -208,7 +208,7 @@ def _reports_of_world(item: pytest.Item) -> list[pytest.TestReport]:
             report.longrepr = tuple(report.longrepr)
     if any(map(_has_raised, reports)) or (reports and result.passed):
         return reports
-    # Only cmapsim has seen the failure: a deadlock, a crash, a leak or a fault that was not reached.
+    # Only cmapsim has seen the failure: a deadlock, a crash, a leak or an unreached fault.
     failure = pytest.CallInfo.from_call(lambda: pytest.fail(message, pytrace=False), "call")
     item.stash[xfailed_key] = evaluate_xfail_marks(item)
     failed = item.ihook.pytest_runtest_makereport(item=item, call=failure)

@@ -226,7 +226,7 @@ TEST(VirtualHost, FailsACaseThatPassesInAWorld) {
   });
   EXPECT_FALSE(end.passed);
   EXPECT_EQ(end.why_world, "");
-  EXPECT_TRUE(Has(end.message, "fd < 64") && Has(end.message, "passed when it was repeated"));
+  EXPECT_TRUE(Has(end.message, "fd < 64") && Has(end.message, "passed when it was rerun"));
   EXPECT_TRUE(Has(end.trace, "result=64")) << end.trace;
 }
 

@@ -30,7 +30,7 @@ XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'
 
 g++ -Itesting/include testing/tests/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/late" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 1 late '[  PASSED  ] 1 test' '[  SKIPPED ] Late.Skips' '[  FAILED  ] Late.Fails' \
-  'the failure is fatal' 'the statement has not run'
+  'the failure is fatal' 'the death test was not run'
 g++ -DOWN_NAME -Itesting/include testing/tests/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
 says 0 own_name
 
@@ -45,7 +45,7 @@ done
 
 test_case 'a program with the library of another release must be linked again'
 echo 'const unsigned long cmapsim_host_1 = 1;' | gcc -shared -fPIC -x c - -o "$work/other.so" || exit 1
-LD_PRELOAD=$work/other.so says 2 plain 'link the program again'
+LD_PRELOAD=$work/other.so says 2 plain 'relink it'
 
 test_case 'behind a wrapper, as libtool makes one, a test program runs as it does alone'
 script() { printf '#!/bin/sh\n%s\n' "$2" >"$TEST_TMPDIR/$1" && chmod +x "$TEST_TMPDIR/$1"; } # NAME CODE
@@ -65,7 +65,7 @@ script both "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/mixed'"
 XML_OUTPUT_FILE='' says 7 both '[  PASSED  ] 1 test'
 test_case 'all other nesting is refused'
 script swept "'$cmapsim' sweep --output='$TEST_TMPDIR/findings' -- '$TEST_TMPDIR/plain'"
-says 2 swept 'has started inside a world'
+says 2 swept 'was started inside a world'
 for command in 'run -- true' 'check --service=sim' 'serve -- true'; do
   script nested "'$cmapsim' run --pass-status -- '$cmapsim' $command"
   says 2 nested 'worlds cannot be nested'
@@ -78,8 +78,8 @@ if has check.h; then
     export CK_FORK=$forks
     says 4 check "$(at check _nonnull):F:client:fails_later:0: Assertion" $'fails_later failed.\nThe end of the trace:' \
       "$(at check '(1, 2)'):F:client:fails:0: Assertion '1 == 2' failed" \
-      "$(at check '(waits)'):F:client:waits:0: the body waits for what never comes: deadlock poll" \
-      $'fails failed.\nThe end of the trace:' ":F:client:has_no_body:0: cmapsim_set works only in a test's body"
+      "$(at check '(waits)'):F:client:waits:0: The test is blocked, and no event is scheduled that could wake it: deadlock poll" \
+      $'fails failed.\nThe end of the trace:' ":F:client:has_no_body:0: cmapsim_set can be called only inside"
   done
 else
   echo 'SKIPPED Check: there is no check.h; install the package check'
@@ -90,7 +90,7 @@ if echo '#include <cmapsim/cmocka.h>' | gcc -Itesting/include -E - >/dev/null 2>
   compile cmocka -lcmocka || exit 1
   says 4 cmocka "$(at cmocka _non_null): error: Failure!" \
     "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
-    'cmapsim_unit_test for cmocka_unit_test' '[  FAILED  ] has_no_body'
+    'cmapsim_unit_test with cmocka' '[  FAILED  ] has_no_body'
 else
   echo 'SKIPPED cmocka: there is no cmocka.h; install the package libcmocka-dev'
 fi

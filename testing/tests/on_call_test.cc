@@ -162,14 +162,14 @@ void ExpectMessage(const std::string& expected, const std::function<void()>& bod
 cs_error_t NotOfLibcmap() { return CS_OK; }
 
 TEST(WrongOnCall, RefusesWrongArguments) {
-  ExpectMessage("cmap_iter_next takes no key",
+  ExpectMessage("cmap_iter_next has no key argument",
                 [] { OnCall(cmap_iter_next).ForKey("a").Fail(CS_ERR_BUSY); });
   ExpectMessage("bad glob", [] { OnCall(cmap_get).ForKey("a[").Fail(CS_ERR_BUSY); });
   ExpectMessage("Nth counts from 1", [] { OnCall(cmap_get).Nth(0).Fail(CS_ERR_BUSY); });
   ExpectMessage("expected an error", [] { OnCall(cmap_get).Fail(CS_OK); });
   ExpectMessage("negative", [] { OnCall(cmap_get).Delay(-1s); });
   ExpectMessage("unknown signal", [] { OnCall(cmap_get).Signal(0); });
-  ExpectMessage("a function of libcmap", [] { OnCall(NotOfLibcmap).Fail(CS_ERR_BUSY); });
+  ExpectMessage("a libcmap function", [] { OnCall(NotOfLibcmap).Fail(CS_ERR_BUSY); });
   ExpectMessage("did you mean \"cmap_dispatch\"",
                 [] { cmapsim_fail_call("cmap_dispach", nullptr, 1, CS_ERR_BUSY); });
 }

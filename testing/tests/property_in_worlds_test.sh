@@ -8,5 +8,5 @@ export RC_PARAMS=seed=1
 
 CMAPSIM_ENGINE=world expect 0 'virtual host: 0; in worlds: 100, because CMAPSIM_ENGINE is set to world' \
   testing/property_test --gtest_filter='Property.*:Faults.InterruptAWait'
-CMAPSIM_ENGINE=wrld expect 2 'expected world' testing/property_test
+CMAPSIM_ENGINE=wrld expect 2 'unknown engine' testing/property_test
 finish

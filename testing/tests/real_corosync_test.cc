@@ -95,7 +95,7 @@ CMAPSIM_TEST(TwoNodes, LeaveAndJoin) {
 
 TEST(Real, RefusesANodeThatIsNotConfigured) {
   const cmapsim::Result result = cmapsim::Run("join", [] { cmapsim::JoinNode(7); });
-  EXPECT_NE(result.message.find("a node of --config"), std::string::npos) << result.message;
+  EXPECT_NE(result.message.find("invalid node id 7"), std::string::npos) << result.message;
 }
 
 TEST(Real, TellsWhatItCannotDo) {

@@ -31,7 +31,7 @@ TEST(Report, ListsEarlyFaultsChangesAndErrors) {
   const std::string message = ExpectReport(
       {"Earlier faults", "set CS_OK key=test.a value=uint32:20\n", "key=test.a\n",
        "* 0 service.reply.error", "CS_ERR_BUSY", "set_uint8 handle=h1 key=test.b value=uint8:1",
-       "member CS_OK node=2 status=joined", "key=test.missing  (the last of 100 times)",
+       "member CS_OK node=2 status=joined", "key=test.missing  (last of 100 occurrences)",
        "CS_ERR_NOT_EXIST", "The end of the trace:\n  ...\n"},
       [] {
         cmapsim::Set("test.a", uint32_t{20});
@@ -84,12 +84,12 @@ TEST(Report, ExplainsTheTextOfInject) {
   const auto expect = [](const std::string& text, const std::string& problem) {
     ExpectReport({'"' + text + "\": ", problem}, [&] { cmapsim::Inject(text); });
   };
-  expect("service.reply.error: CS_ERR_BUSY", "a comma must follow service.reply.error");
-  expect("service.reply.error error: CS_ERR_BUSY", "a comma must follow service.reply.error");
+  expect("service.reply.error: CS_ERR_BUSY", "missing comma after service.reply.error");
+  expect("service.reply.error error: CS_ERR_BUSY", "missing comma after service.reply.error");
   expect("service.reply.error, error=CS_ERR_BUSY", "\"error=CS_ERR_BUSY\" is not a field");
   expect("service.reply.error, error: CS_ERR_BUSSY", "did you mean \"CS_ERR_BUSY\"");
   expect("service.process.kill, nth: 2", "the second argument");
-  expect("{fault: service.process.kill}", "expected the fault's name and then its fields");
+  expect("{fault: service.process.kill}", "expected the fault's name followed by its fields");
   expect("host.poll.ready, revents: [IN, HOP]", "HOP");
 }
 
@@ -98,7 +98,7 @@ TEST(Report, ExplainsAWrongKeyOrSetting) {
                [] { cmapsim::Get<uint32_t>("test.a"); });
   ExpectReport({"totem.version is uint32:2; expected a value of type string"},
                [] { cmapsim::Get<std::string>("totem.version"); });
-  ExpectReport({"corosync.conf cannot hold the value of totem.token"}, [] {
+  ExpectReport({"corosync.conf cannot store the value of totem.token"}, [] {
     cmapsim::Reload({{"totem.token", 1.5}});
   });
   ExpectReport({"cmapsim_join_node: the service is not running"}, [] {

@@ -189,9 +189,9 @@ void Body::AwaitService(const char* function_name) {
   while (State() == CMAPSIM_STOPPED) {
     const Nanos waited_ns = Now() - begin_ns;
     if (waited_ns >= most_ns) {
-      FailForMisuse(
-          function_name,
-          "the service is stopped and cannot change its map; call cmapsim_continue first");
+      FailForMisuse(function_name,
+                    "the service is paused, so its keys cannot be changed; call cmapsim_continue "
+                    "(Continue in C++) first");
     }
     engine_.Sleep(std::max(waited_ns / 4, kMillisecond));
   }
@@ -206,9 +206,9 @@ std::string Body::SendChange(const char* function_name, const Step& step) {
   }
   if (StateInAnswer(answer) != CMAPSIM_DEAD) return answer;
   if (MayServiceHaveDied()) return "CS_OK";
-  FailForMisuse(
-      function_name,
-      "the service is not running, and a map has no other owner; call cmapsim_start first");
+  FailForMisuse(function_name,
+                "the service is not running, so its keys cannot be changed; call cmapsim_start "
+                "(Start in C++) first");
 }
 
 void Body::ChangeKey(const char* function_name, const char* name, const Value* value) {
@@ -216,16 +216,16 @@ void Body::ChangeKey(const char* function_name, const char* name, const Value* v
   const std::string key = name;
   const Step step = ChangeStep(key, value != nullptr ? std::optional(*value) : std::nullopt, {});
   if (engine_.HasRealCorosync() && step.map != kIcmap) {
-    FailForMisuse(function_name, key + ": only the simulated service can change statistics");
+    FailForMisuse(function_name, key + ": statistics cannot be changed with the real corosync");
   }
   const std::string answer = SendChange(function_name, step);
   if (answer == "CS_OK" || (answer == "CS_ERR_NOT_EXIST" && MayServiceHaveDied())) return;
   if (answer == "CS_ERR_ACCESS" && engine_.HasRealCorosync()) {
     FailForMisuse(function_name,
-                  key + ": is read-only in the real corosync; expected it in --config");
+                  key + " is read-only in the real corosync; set it in the --config file");
   }
   FailForMisuse(function_name,
-                key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "there is no such key" : answer));
+                key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "no such key" : answer));
 }
 
 void Body::ChangeCluster(const char* function_name, const Step& step) {
@@ -234,17 +234,17 @@ void Body::ChangeCluster(const char* function_name, const Step& step) {
   // If corosync rejects the new file, a client sees that in config.reload_status.
   if (answer == "CS_OK" || (step.op == Op::kReload && answer == "CS_ERR_INVALID_PARAM")) return;
   if (answer != "CS_ERR_NOT_EXIST") FailForMisuse(function_name, answer);
-  FailForMisuse(function_name,
-                "with the real corosync, expected the id of a node of --config other "
-                "than the first, and not " +
-                    std::to_string(step.node));
+  FailForMisuse(
+      function_name,
+      "invalid node id " + std::to_string(step.node) +
+          "; with the real corosync, use a node from the --config file other than the first");
 }
 
 const char* Body::Get(const char* key) {
   const TestCall call;
   const std::string name = key;
   if (engine_.HasRealCorosync() && MapOfKey(name) != kIcmap) {
-    FailForMisuse("cmapsim_get", name + ": beside the real corosync, read statistics with libcmap");
+    FailForMisuse("cmapsim_get", name + ": with the real corosync, use libcmap to read statistics");
   }
   answer_ = Read(name);
   while (engine_.HasRealCorosync() && StateInAnswer(answer_) == CMAPSIM_STOPPED &&
@@ -260,11 +260,10 @@ const char* Body::Get(const char* key) {
   if (engine_.HasRealCorosync()) {
     const bool is_dead = StateInAnswer(answer_) == CMAPSIM_DEAD;
     if (is_dead && MayServiceHaveDied()) return nullptr;
-    FailForMisuse(
-        "cmapsim_get",
-        is_dead ? "the real corosync is dead, and only it has the keys; call cmapsim_start first"
-                : "the real corosync is stopped, and only it has the keys; call "
-                  "cmapsim_continue first");
+    FailForMisuse("cmapsim_get", is_dead ? "the real corosync is not running, so its keys cannot "
+                                           "be read; call cmapsim_start (Start in C++) first"
+                                         : "the real corosync is paused, so its keys cannot be "
+                                           "read; call cmapsim_continue (Continue in C++) first");
   }
   for (const FirstKey& last : engine_.LastKeys()) {
     if (last.key != key) continue;
@@ -280,7 +279,7 @@ void Body::ControlService(ServiceAction action) {
   step.op = Op::kService;
   step.action = action;
   const std::string answer = SendStep(std::move(step));
-  if (answer != "CS_OK") FailForMisuse("the service's process", answer);
+  if (answer != "CS_OK") FailForMisuse("cannot control the service", answer);
 }
 
 // Faults and plans -------------------------------------------------------------------------------
@@ -289,10 +288,10 @@ void Body::Inject(const char* function, Fault added, bool at_once) {
   const TestCall call;
   used_ = true;
   if (engine_.Faults().size() >= kMostFaults)
-    FailForMisuse(function, "a test has at most 4,095 faults");
+    FailForMisuse(function, "too many faults; a test can have at most 4,095");
   if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
     FailForMisuse(function, FaultName(added) +
-                                " needs a call; expected service.process.kill, "
+                                " cannot be injected immediately; expected service.process.kill, "
                                 "service.process.restart or service.connection.close");
   }
   if (const auto done = engine_.AddFault(added, at_once); !done)
@@ -310,9 +309,9 @@ void Body::ReportUnreachedFaults() {
   const bool is_complete = reports_.empty();
   for (const size_t i : NeverInjected(engine_.Trace(), faults.size())) {
     if (i < generated || faults[i].optional) continue;
-    const std::string text = "fault " + FaultName(faults[i]) + TargetOf(faults[i]) +
-                             " was never injected: the test did not reach it, or it would change "
-                             "nothing";
+    const std::string text =
+        "fault " + FaultName(faults[i]) + TargetOf(faults[i]) +
+        " was never injected: either the test did not reach it, or it would have had no effect";
     if (is_complete && faults[i].nth != 0) {
       reports_.Add(CMAPSIM_FAILED, "", 0,
                    "The " + text +
@@ -328,7 +327,7 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
   const TestCall call;
   if (plan_.text == text && !text.empty() && !used_) return;  // restarted with this plan
   if (used_ || !plan_.text.empty() || engine_.HasConnected() || !engine_.IsProcessOfBody()) {
-    FailForMisuse(function_name, "call it before everything else in the body, and once");
+    FailForMisuse(function_name, "call it only once, at the start of the test");
   }
   auto plan = ParsePlan(text, name);
   if (!plan) FailForMisuse(function_name, plan.error());
@@ -339,7 +338,8 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
       FailForMisuse(function_name,
                     std::string(name) + ": step " + std::to_string(step.id) + " is " +
                         std::string(OpName(step.op)) +
-                        "; expected steps of others alone, because the client is the test");
+                        ", which is not allowed in a test's plan; use only external steps, such as "
+                        "a key change by a peer, and call libcmap from the test itself");
     }
   }
   if (const auto corosync = SetupFromEnvironment()) {
@@ -374,16 +374,16 @@ int64_t Body::Now() const { return engine_.Now(); }
 void Body::Advance(int64_t duration_ns) {
   const TestCall call;
   used_ = true;
-  if (duration_ns < 0) FailForMisuse("cmapsim_advance", "time does not go back");
+  if (duration_ns < 0) FailForMisuse("cmapsim_advance", "the duration is negative");
   engine_.Sleep(duration_ns);
 }
 
 void Body::After(int64_t delay_ns, void (*function)(void* context), void* context) {
   const TestCall call;
   used_ = true;
-  if (delay_ns < 0) FailForMisuse("cmapsim_after", "time does not go back");
+  if (delay_ns < 0) FailForMisuse("cmapsim_after", "the delay is negative");
   if (!engine_.CallLater(delay_ns, function, context))
-    FailForMisuse("cmapsim_after", "the machine has no more threads");
+    FailForMisuse("cmapsim_after", "cannot create a thread");
 }
 
 }  // namespace unit

@@ -143,7 +143,7 @@ std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads) {
   if (const pid_t process = LeakedProcess(); process != 0) {
     leaks.push_back("The test started a process (" +
                     CreatorOfProcess(process, TraceOf(TheMemory())) +
-                    ") and did not wait for its end.");
+                    ") and did not wait for it to exit.");
   }
   if (const std::string open = leaks.empty() ? ListOpenResources() : ""; !open.empty())
     leaks.push_back(open);

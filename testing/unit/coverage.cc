@@ -62,8 +62,8 @@ void NoteIfGcovIsStripped(const link_map& loaded, const preload::OwnFile& file) 
   constexpr std::string_view kOfRuntime = "GCOV_PREFIX_STRIP";
   if (std::string_view(texts.data(), texts.size()).find(kOfRuntime) == kOfRuntime.npos) return;
   std::fprintf(stderr,
-               "cmapsim: note: %s is stripped, so gcov will not count the lines that tests run in "
-               "it; link it without -s\n",
+               "cmapsim: note: %s is stripped, so gcov will not record its coverage in tests; link "
+               "it without -s\n",
                *loaded.l_name == '\0' ? program_invocation_name : loaded.l_name);
 }
 
@@ -109,7 +109,7 @@ void FindCounters(ProgramCoverage& coverage) {
   if (size == 0) return;
   void* const memory =
       mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-  if (memory == MAP_FAILED) RefuseTests("no memory for its coverage");
+  if (memory == MAP_FAILED) RefuseTests("cannot allocate memory for coverage data");
   coverage.shared = {static_cast<char*>(memory), size};
 }
 

@@ -100,7 +100,8 @@ void PrintGdbAdviceOnce() {
   static bool advised = false;
   if (!IsTraced("/proc/self") || std::exchange(advised, true)) return;
   std::fputs(
-      "cmapsim: each system call of a test raises SIGSYS; in gdb, say: handle SIGSYS noprint\n",
+      "cmapsim: every system call in a test raises SIGSYS; to ignore it in gdb, enter: handle "
+      "SIGSYS noprint\n",
       stderr);
 }
 

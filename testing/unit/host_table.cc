@@ -55,9 +55,9 @@ void WriteTraceIfAsked(std::string name, const std::string& trace) {
   const bool written =
       file != nullptr && std::fwrite(trace.data(), 1, trace.size(), file) == trace.size();
   if ((file != nullptr && std::fclose(file) != 0) || !written) {
-    std::fprintf(
-        stderr, "cmapsim: CMAPSIM_TRACE: %s cannot be written: %s; expected a writable directory\n",
-        path.c_str(), std::strerror(errno));
+    std::fprintf(stderr,
+                 "cmapsim: cannot write %s: %s; set CMAPSIM_TRACE to a writable directory\n",
+                 path.c_str(), std::strerror(errno));
     std::fflush(nullptr);
     _exit(2);
   }
@@ -66,7 +66,7 @@ void WriteTraceIfAsked(std::string name, const std::string& trace) {
 template <decltype(&RunBody) kRun>
 const cmapsim_result* Run(const char* name, void (*body)(void* context), void* context) {
   if (Body::Current() != nullptr) {
-    Body::Current()->Fail("", 0, "cmapsim_run: a body cannot run another test");
+    Body::Current()->Fail("", 0, "cmapsim_run: tests cannot be nested");
   }
   BodyEnd end = kRun(body, context);
   WriteTraceIfAsked(name, end.trace);
@@ -86,7 +86,7 @@ void SetValue(const char* key, const char* value) {
   if (!parsed) {
     body.Fail("", 0,
               "cmapsim_set: " + parsed.error() +
-                  "; cmapsim_set_string, SetString in C++, takes any text");
+                  "; to set a plain string, use cmapsim_set_string (SetString in C++)");
   }
   body.ChangeKey("cmapsim_set", key, &*parsed);
 }

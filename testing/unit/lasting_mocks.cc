@@ -64,8 +64,8 @@ void FindMocks(bool (*verify)(void* mock)) {
     return;
   }
   std::fputs(
-      "cmapsim: note: GoogleMock is stripped or has another C++ library, so a mock is verified "
-      "only if the body destroys it\n",
+      "cmapsim: note: GoogleMock is stripped or was not built with libstdc++, so a mock is "
+      "verified only if the test body destroys it\n",
       stderr);
 }
 

@@ -10,7 +10,7 @@ namespace cmapsim {
 inline namespace unit {
 
 [[noreturn]] inline void RefuseTests(const std::string& why) {
-  std::fprintf(stderr, "cmapsim: a test cannot begin: %s\n", why.c_str());
+  std::fprintf(stderr, "cmapsim: cannot start the test: %s\n", why.c_str());
   _exit(2);
 }
 

@@ -60,7 +60,7 @@ void HaltUbsanIfItLogs() {
     return;
   }
   ExecuteWithOptions("UBSAN_OPTIONS", "halt_on_error=1:" + options);
-  RefuseTests(SystemError("cannot give UBSan its options").value());
+  RefuseTests(SystemError("cannot restart the program to set UBSAN_OPTIONS").value());
 }
 
 // ThreadSanitizer ---------------------------------------------------------------------------------
@@ -107,7 +107,7 @@ std::string UsersSuppressions(const std::string& options) {
     setenv(kSuppressionsFd, number.c_str(), 1);
     ExecuteWithOptions("TSAN_OPTIONS", options + kOwnOptions + number);
   }
-  RefuseTests(SystemError("cannot give ThreadSanitizer its suppressions").value());
+  RefuseTests(SystemError("cannot pass suppressions to ThreadSanitizer").value());
 }
 
 void PrepareThreadSanitizer() {
@@ -162,8 +162,8 @@ void PrepareSanitizers(const cmapsim_program* program) {
   if (program->lsan_check == nullptr && program->tsan_acquire == nullptr) return;
   if (FileWith(dlsym(RTLD_DEFAULT, "malloc")).dli_fbase == FileWith(&kPlainProgram).dli_fbase) {
     RefuseTests(
-        "the sanitizer's library is loaded after cmapsim's, so it would miss defects; link the "
-        "program itself with -fsanitize, and start it without --env=CMAPSIM_TESTS=1");
+        "the sanitizer runtime was loaded after cmapsim's library, so it would miss defects; link "
+        "the program itself with -fsanitize, and start it without --env=CMAPSIM_TESTS=1");
   }
   if (program->tsan_acquire != nullptr) PrepareThreadSanitizer();
 }
@@ -174,7 +174,7 @@ void WatchAllocations() {
   if (g_program->lsan_check == nullptr) return;
   g_body_blocks = new std::unordered_set<uintptr_t>;
   if (g_program->install_hooks(&OnAllocation, &OnFree) == 0)
-    RefuseTests("LeakSanitizer has no room for more allocation hooks");
+    RefuseTests("cannot install allocation hooks: LeakSanitizer already has the maximum number");
 }
 
 bool HasLeakedMemory() {

@@ -19,7 +19,7 @@ inline namespace unit {
 namespace {
 
 constexpr std::string_view kFaultSyntax =
-    R"(the fault's name and then its fields, separated by commas, as in )"
+    R"(the fault's name followed by its fields, separated by commas, as in )"
     R"("service.reply.error, error: CS_ERR_TRY_AGAIN")";
 
 YamlNode ScalarNode(std::string_view text) {
@@ -65,17 +65,18 @@ std::string ProblemOfFaultText(std::string_view text) {
   const std::string_view word = name.substr(0, name.find_first_of(" \t\n:;={}"));
   if (word.empty() || word == "fault") return expected;
   if (Fault named; word != name && ParseFaultName(word, named))
-    return "a comma must follow " + std::string(word) + "; " + expected;
+    return "missing comma after " + std::string(word) + "; " + expected;
   FaultFields fields(word);
   while (!text.empty()) {
     const std::string_view item = TakeItem(text);
     const size_t colon = item.find(": ");
     if (colon == item.npos)
-      return Quoted(item) + " is not a field; expected a name, a colon, a space and a value";
+      return Quoted(item) + " is not a field; expected NAME: VALUE, with a space after the colon";
     const std::string_view field = Trimmed(item.substr(0, colon));
     if (field == "nth" || field == "from" || field == "one_in") {
-      return "only a plan has the field " + std::string(field) +
-             "; expected the occurrence as the second argument, or 0 there for every one";
+      return "the field " + std::string(field) +
+             " is allowed only in plans; pass the occurrence number as the second argument, or 0 "
+             "for every occurrence";
     }
     const std::string_view value = Trimmed(item.substr(colon + 1));
     const auto node = ReadYaml(value, "value");
@@ -87,7 +88,8 @@ std::string ProblemOfFaultText(std::string_view text) {
 
 ErrorOr<void> CheckNth(int64_t nth) {
   if (nth >= 0) return {};
-  return Error("nth is " + std::to_string(nth) + "; expected 1 or more, or 0");
+  return Error("nth is " + std::to_string(nth) +
+               "; expected a positive number, or 0 for every occurrence");
 }
 
 }  // namespace
@@ -104,7 +106,7 @@ ErrorOr<Fault> FaultOfText(std::string_view text, int64_t nth) {
 ErrorOr<Fault> FaultOfCall(FaultKind kind, const char* function, const char* key, int64_t nth,
                            int64_t value) {
   if (auto valid = CheckNth(nth); !valid) return Error(valid.error());
-  if (function == nullptr) return Error("expected a function of libcmap, such as cmap_dispatch");
+  if (function == nullptr) return Error("expected a libcmap function, such as cmap_dispatch");
   FaultFields fields(RowOf(kind).name);
   fields.Add("nth", ScalarNode(std::to_string(nth)));
   fields.Add("function", ScalarNode(function));
@@ -123,7 +125,7 @@ ErrorOr<Fault> FaultOfCall(FaultKind kind, const char* function, const char* key
 ErrorOr<Value> ValueOfText(std::string_view key, std::string_view text) {
   if (auto value = ParseValue(text)) return *std::move(value);
   return Error(std::string(key) + ": " + std::string(text) +
-               " is not a value; expected a text such as uint32:7 or string:\"blue\"");
+               " is not a valid value; expected TYPE:VALUE, such as uint32:7 or string:\"blue\"");
 }
 
 ErrorOr<Step> ReloadStep(std::span<const cmapsim_setting> settings) {
@@ -138,8 +140,8 @@ ErrorOr<Step> ReloadStep(std::span<const cmapsim_setting> settings) {
     auto value = ValueOfText(key, text);
     if (!value) return Error(value.error());
     if (!SettingOf(*value)) {
-      return Error("corosync.conf cannot hold the value of " + std::string(key) +
-                   "; expected an integer, or a string of one line without braces");
+      return Error("corosync.conf cannot store the value of " + std::string(key) +
+                   "; expected an integer, or a single-line string without braces");
     }
     step.keys.push_back({key, *std::move(value)});
   }
@@ -152,9 +154,9 @@ ErrorOr<Step> MemberStep(uint32_t node, bool joins, const char* address) {
   step.node = node;
   step.joined = joins;
   if (address != nullptr) step.name = address;
-  if (node == 0) return Error("the node's id is 0; expected 1 or more");
+  if (node == 0) return Error("invalid node id 0; expected 1 or more");
   if (step.name.size() > kMaxAddress)
-    return Error("the address has more than " + Count(kMaxAddress, "character"));
+    return Error("the address is longer than " + Count(kMaxAddress, "character"));
   return step;
 }
 

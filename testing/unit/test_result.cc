@@ -25,24 +25,25 @@ std::string MeaningOfEnding(const TraceEnding& ending) {
     case EndingKind::kFinished:
       return {};
     case EndingKind::kDeadlock:
-      return "the body waits for what never comes";
+      return "The test is blocked, and no event is scheduled that could wake it";
     case EndingKind::kStall:
-      return "the body waits again and again, and nothing has happened for 30 days, or for the "
-             "horizon of its plan, or for 2 hours beside the real corosync";
+      return "The test kept waiting, but nothing happened within the time limit (30 virtual days, "
+             "2 virtual hours with the real corosync, or the plan's horizon)";
     case EndingKind::kLivelock:
-      return "the body makes calls without end, and waits for nothing";
+      return "The test is in a busy loop that makes calls but never waits";
     case EndingKind::kHang:
-      return "the body computes, and makes no system call";
+      return "The test ran for too long without making a system call";
     case EndingKind::kCrash:
-      return "a signal ended the body";
+      return "The test was killed by a signal";
     case EndingKind::kUntil:
     case EndingKind::kLimit:
-      return "the body reached a limit";
+      return "The test exceeded a limit";
     case EndingKind::kExit:
       if (ending.detail == kLongjmp) {
-        return "the body was left by longjmp, as a failed assertion of a test framework does";
+        return "The test was ended by longjmp, probably from a failed assertion of the test "
+               "framework";
       }
-      return "the body ended its process; expected it to return";
+      return "The test exited instead of returning";
   }
   return {};
 }
@@ -91,7 +92,7 @@ void TestResult::AddEnding() {
   if (!message.empty()) message += '\n';
   const bool is_by_sanitizer =
       has_finished || (ending->kind == EndingKind::kExit && !SanitizerReportsIn(errors).empty());
-  message += is_by_sanitizer ? "A sanitizer has reported an error."
+  message += is_by_sanitizer ? "A sanitizer reported an error."
                              : MeaningOfEnding(*ending) + ": " + std::string(ending->words);
   for (const std::string& place : end_.places) message += "\n  in " + place;
   for (const std::string& line : end_.stuck_threads) message += "\n  " + line;
@@ -104,9 +105,9 @@ void TestResult::Fill(BodyEnd end) {
   message_.clear();
   AddEnding();
   if (end_.reports.empty() && end_.has_copy) {
-    end_.reports.push_back(
-        {CMAPSIM_FAILED, "", 0,
-         "a process that the body forked came back from the body; end it by _exit(2)"});
+    end_.reports.push_back({CMAPSIM_FAILED, "", 0,
+                            "A child process forked by the test returned from the test body. End "
+                            "the child with _exit()."});
   }
 
   const auto skips = std::ranges::count(end_.reports, CMAPSIM_SKIPPED, &Report::kind);

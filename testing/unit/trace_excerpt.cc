@@ -118,7 +118,7 @@ class Excerpt {
         }
       }
       if (equal.size() <= kMostRepeats + 1) continue;
-      shown[equal.back()->lines.front()] = "  (the last of " + Count(equal.size(), "time") + ")";
+      shown[equal.back()->lines.front()] = "  (last of " + Count(equal.size(), "occurrence") + ")";
     }
     return shown;
   }

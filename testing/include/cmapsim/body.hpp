@@ -1,8 +1,9 @@
-// Part of cmapsim/test.hpp: runs a body, and passes its assertions on to their frameworks.
+// Part of cmapsim/test.hpp: runs a test body, and forwards its assertions to their frameworks.
 //
-// A body has a process of its own, so what it tells a framework would end with that process. An
-// adapter reports it there through cmapsim/test.h, and tells the framework again in the test
-// program. Adapters register before main, and serve all sources of the program.
+// The test body runs in a separate process, so anything that it reports to a framework would be
+// lost when that process exits. An adapter therefore records each report through cmapsim/test.h,
+// and replays it in the test program. Adapters register before main, and apply to the whole
+// program.
 #pragma once
 
 #include <cmapsim/test.h>
@@ -19,12 +20,12 @@ namespace cmapsim {
 
 struct Failure {
   cmapsim_kind kind;
-  std::string file;  // empty if it has no place, such as a deadlock
+  std::string file;  // empty if the failure has no source location, as with a deadlock
   int line;
   std::string message;
 };
 
-// A copy of cmapsim_result, which stays valid.
+// A copy of cmapsim_result that owns its strings.
 struct Result {
   bool passed;
   bool skipped;
@@ -48,7 +49,7 @@ struct Adapter {
   void (*before)() = [] {};  // these two run in the test program, around a body
   void (*after)() = [] {};
   void (*enter)() = [] {};  // runs in the body's process, before the body
-  // In a handler: reports the exception if it is the framework's, and tells whether it is.
+  // Called in a catch block. If the exception is the framework's, reports it and returns true.
   bool (*takes_exception)() = [] { return false; };
   bool (*in_property)() = [] { return false; };
   void (*tell)(const Outcome& outcome) = [](const Outcome& /*outcome*/) {};
@@ -59,8 +60,8 @@ void ReportToGoogleTest(int type, const std::string& message) __asm__(
     "_ZN7testing8internal30ReportFailureInUnknownLocationENS_14TestPartResult4TypeERKNSt7__cxx1112"
     "basic_stringIcSt11char_traitsIcESaIcEEE") __attribute__((weak));
 
-// Serves a program with GoogleTest in which no source has its adapter. The body has printed its
-// failed assertions itself then.
+// The fallback for a GoogleTest program in which no source file includes the adapter. In that case,
+// the test body has already printed its failed assertions.
 inline Adapter PlainGoogleTest() {
   Adapter adapter;
   adapter.tell = [](const Outcome& outcome) {
@@ -88,7 +89,7 @@ inline Frameworks& TheFrameworks() {
 }
 
 inline bool InProperty() { return TheFrameworks().rapidcheck.in_property(); }
-// These two pass all failures on: to RapidCheck's running case, and to GoogleTest's running test.
+// These forward all failures to the current RapidCheck case and the current GoogleTest test.
 inline void TellCase(const Outcome& outcome) { TheFrameworks().rapidcheck.tell(outcome); }
 inline void TellTest(const Outcome& outcome) { TheFrameworks().googletest.tell(outcome); }
 
@@ -100,27 +101,27 @@ inline std::string Noted(cmapsim_topic topic) {
   return {text, size};
 }
 
-// Call this in the handler of an exception that is no std::exception.
+// Call this when catching an exception that is not derived from std::exception.
 inline void ReportOtherException() {
   if (TheFrameworks().rapidcheck.takes_exception()) return;
   const std::type_info* const type = abi::__cxa_current_exception_type();
   if (type == nullptr || std::strcmp(type->name(), "N2rc6detail10CaseResultE") != 0) {
-    cmapsim_fail("", 0, "the body threw an exception that is no std::exception");
+    cmapsim_fail("", 0, "The test threw an exception that is not derived from std::exception.");
   }
   Mark(CMAPSIM_NOTE_RAPIDCHECK);
   cmapsim_fail("", 0,
-               "a macro of RapidCheck, such as RC_ASSERT, ended the body; include "
-               "<cmapsim/rapidcheck.hpp> to get its message and its effect");
+               "A RapidCheck macro, such as RC_ASSERT, ended the test. Include "
+               "<cmapsim/rapidcheck.hpp> so that cmapsim can report its result.");
 }
 
-// Calls a function of a body. Returns false if a macro of RapidCheck has left it. Any other
-// exception ends the body with a failure.
+// Calls a function inside a test. Returns false if a RapidCheck macro ended it early. Any other
+// exception fails and ends the test.
 inline bool Returns(const std::function<void()>& function) {
   try {
     function();
     return true;
   } catch (const std::exception& e) {
-    cmapsim_fail("", 0, (std::string("the body threw an exception: ") + e.what()).c_str());
+    cmapsim_fail("", 0, (std::string("The test threw an exception: ") + e.what()).c_str());
   } catch (abi::__forced_unwind&) {  // pthread_exit(3)
     throw;
   } catch (...) {
@@ -133,7 +134,7 @@ inline bool Returns(const std::function<void()>& function) {
 extern std::string death_test_style __asm__("_ZN7testing28FLAGS_gtest_death_test_styleB5cxx11E")
     __attribute__((weak));
 
-// The style "threadsafe" starts the program again, and that cannot enter this body's world.
+// The "threadsafe" style re-executes the program, and the new process cannot join the test's world.
 inline void ForkDeathTests() {
   if (TheFrameworks().in_body && &death_test_style != nullptr) death_test_style = "fast";
 }

@@ -1,4 +1,4 @@
-/* For Check: cmapsim/test.h, and tests that have a simulated corosync.
+/* Check tests that have a simulated corosync. This header includes cmapsim/test.h.
  *
  *   #include <cmapsim/check.h>
  *
@@ -8,9 +8,9 @@
  *   }
  *   END_TEST
  *
- * The test is added by tcase_add_test, as every other. Its assertions keep their file and line.
- * If it fails, the end of its trace is printed on standard error.
- * It works with CK_FORK=yes, Check's default, and with CK_FORK=no.
+ * Add the test with tcase_add_test, as usual. Failed assertions are reported with their file and
+ * line, and the end of the trace is printed on standard error. Both CK_FORK=yes (the default) and
+ * CK_FORK=no work.
  */
 #ifndef CMAPSIM_CHECK_H
 #define CMAPSIM_CHECK_H
@@ -25,8 +25,8 @@ __attribute__((constructor)) static void cmapsim_check_begin(void) {
   cmapsim_on_wrong_use(cmapsim_check_wrong_use);
 }
 
-/* Prints the trace of a failed test, and returns the length of the message before it. Check keeps
- * only a test's first message, and only a short one. */
+/* Prints the trace of a failed test, and returns the length of the message that precedes it. Check
+ * itself keeps only the first message of a test, and limits its length. */
 static inline int cmapsim_check_show_trace(const char* name, const char* message) {
   const char* trace = strstr(message, "\nEarlier faults, changes and errors:");
   if (trace == NULL) trace = strstr(message, "\nThe end of the trace:");

@@ -1,4 +1,4 @@
-/* For cmocka: cmapsim/test.h, and unit tests that have a simulated corosync.
+/* cmocka tests that have a simulated corosync. This header includes cmapsim/test.h.
  *
  *   #include <cmapsim/cmocka.h>
  *
@@ -12,14 +12,14 @@
  *     return cmocka_run_group_tests(tests, NULL, NULL);
  *   }
  *
- * Each body runs in a process of its own. Its assertions are printed as those of other cmocka
- * tests. In a body write cmapsim_skip() for skip(). `*state` is NULL. Setup and teardown of a
- * group run on the real host.
+ * Each test runs in a separate process, and its failed assertions are printed as usual. Use
+ * cmapsim_skip() instead of skip(). `*state` is NULL. Unused values of will_return and expect_* are
+ * not reported. The setup and teardown functions of a group run outside the simulation.
  */
 #ifndef CMAPSIM_CMOCKA_H
 #define CMAPSIM_CMOCKA_H
 
-/* cmocka.h needs the others before it. */
+/* cmocka.h must be included after these headers. */
 /* clang-format off */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -40,7 +40,7 @@ struct cmapsim_unit {
   int line;
 };
 
-/* In a body, in place of skip(). */
+/* Use this instead of skip() in a test body. */
 #define cmapsim_skip()                                           \
   do {                                                           \
     cmapsim_report(CMAPSIM_SKIPPED, __FILE__, __LINE__, "skip"); \
@@ -54,8 +54,8 @@ __attribute__((constructor)) static void cmapsim_cmocka_begin(void) {
 
 static inline void cmapsim_cmocka_body(void* context) {
   void* state = NULL;
-  /* An assertion then prints its message and aborts. Otherwise it jumps to cmocka's runner, which
-   * is in another process. */
+  /* Make a failed assertion print its message and abort. By default it would jump to cmocka's
+   * runner, which is in another process. */
   setenv("CMOCKA_TEST_ABORT", "1", 1);
   ((const struct cmapsim_unit*)context)->body(&state);
 }
@@ -65,7 +65,7 @@ static inline void cmapsim_cmocka_test(void** state) {
   const struct cmapsim_result* result = cmapsim_run(unit->name, cmapsim_cmocka_body, *state);
   if (result->skipped) _skip(unit->file, unit->line);
   if (result->passed) return;
-  fprintf(stderr, "%s\n", result->message); /* cmocka's own functions cut long texts */
+  fprintf(stderr, "%s\n", result->message); /* cmocka's own functions truncate long messages */
   _fail(unit->file, unit->line);
 }
 

@@ -1,5 +1,4 @@
-// For GoogleTest: cmapsim/test.hpp, and a TEST whose body has a simulated
-// corosync.
+// GoogleTest tests that have a simulated corosync. This header includes cmapsim/test.hpp.
 //
 //   #include <cmapsim/gtest.hpp>
 //
@@ -9,17 +8,18 @@
 //     EXPECT_EQ(thermostat.target(), 21);
 //   }
 //
-// EXPECT_, ASSERT_, FAIL and GTEST_SKIP work as in a TEST. So do gtest_main, filters, shards and
-// XML.
+// EXPECT_*, ASSERT_*, FAIL and GTEST_SKIP work as in a TEST, and so do gtest_main, filters,
+// sharding and XML output. RecordProperty has no effect in a test body.
 //
-// CMAPSIM_TEST_F(Fixture, Name) takes a class with SetUp and TearDown. Its object lives in the
-// test's world, from its constructor to its destructor. A suite has tests of one of these macros
-// only, as GoogleTest asks for one class in each suite. SetUpTestSuite and TearDownTestSuite run in
-// the test program, outside of every world. Each body gets a copy of what they leave in memory.
+// CMAPSIM_TEST_F(Fixture, Name) replaces TEST_F. The fixture is constructed and destroyed inside
+// the test's world. Do not mix it with other test macros in one suite, because GoogleTest requires
+// all tests in a suite to use the same class. SetUpTestSuite and TearDownTestSuite run outside any
+// world, and each test gets a copy of the memory that SetUpTestSuite initialised.
 //
-// CMAPSIM_TEST_P(Fixture, Name) does the same for TEST_P, and works with INSTANTIATE_TEST_SUITE_P.
+// CMAPSIM_TEST_P(Fixture, Name) replaces TEST_P, and works with INSTANTIATE_TEST_SUITE_P.
 //
-// To run code before and after the body, call cmapsim::RunTest([&] { ... }) in a TEST.
+// To run code outside the world before or after the test body, call cmapsim::RunTest([&] { ... })
+// in an ordinary TEST.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -32,7 +32,7 @@
 namespace cmapsim {
 namespace internal {
 
-// The class of a fixture's tests in the test program, where no object of the fixture is made.
+// Stands in for the fixture in the test program, where the fixture itself is not constructed.
 template <typename Fixture>
 class SuiteOf : public ::testing::Test {
  public:
@@ -73,8 +73,8 @@ void RunFixture() {
 
 }  // namespace internal
 
-// Runs a body in a world of its own, as a part of the running GoogleTest test. Its failures are the
-// test's, with their files and lines. In a property of RapidCheck they also fail the case.
+// Runs a test body in a new world, as part of the current GoogleTest test. Failures are reported to
+// that test with their file and line. Inside a RapidCheck property, they also fail the case.
 inline void RunTest(const std::function<void()>& body) {
   const ::testing::TestInfo* const test = ::testing::UnitTest::GetInstance()->current_test_info();
   const internal::Outcome outcome = internal::RunBody(
@@ -85,8 +85,8 @@ inline void RunTest(const std::function<void()>& body) {
 
 namespace internal {
 
-// The class of a parameterised test in the test program, where no object of the fixture is made.
-// GetParam is static, so the fixture finds the parameter that GoogleTest sets for this class.
+// Stands in for a parameterised fixture in the test program, where the fixture is not constructed.
+// GetParam is static, so the fixture sees the parameter that GoogleTest sets for this class.
 template <typename Fixture, typename Body>
 class TestWithParamOf : public ::testing::TestWithParam<typename Fixture::ParamType> {
  public:
@@ -107,8 +107,8 @@ class TestWithParamOf : public ::testing::TestWithParam<typename Fixture::ParamT
 }  // namespace internal
 }  // namespace cmapsim
 
-// A body may set the style of its death tests itself, so each death test sets it back to "fast".
-// All of GoogleTest's macros for death tests expand to these two.
+// A test body may change the death test style, so each death test resets it to "fast". All of
+// GoogleTest's death test macros expand to these two.
 #if defined(EXPECT_EXIT) && defined(GTEST_DEATH_TEST_)
 #undef EXPECT_EXIT
 #undef ASSERT_EXIT
@@ -143,9 +143,9 @@ class TestWithParamOf : public ::testing::TestWithParam<typename Fixture::ParamT
   GTEST_TEST_(fixture, name, ::cmapsim::internal::SuiteOf<fixture>,                          \
               ::testing::internal::GetTestTypeId()) {                                        \
     if (LacksSetUp()) {                                                                      \
-      GTEST_FAIL() << "GoogleTest calls no SetUpTestSuite or TearDownTestSuite of " #fixture \
-                      ", because the suite begins with a test of another macro; expected "   \
-                      "CMAPSIM_TEST_F for all its tests";                                    \
+      GTEST_FAIL() << "GoogleTest does not call the SetUpTestSuite or TearDownTestSuite of " \
+                      #fixture ", because the suite's first test uses a different macro; "   \
+                      "use CMAPSIM_TEST_F for all tests in the suite";                       \
     }                                                                                        \
     ::cmapsim::RunTest(::cmapsim::internal::RunFixture<fixture##_##name##_CmapsimBody>);     \
   }                                                                                          \

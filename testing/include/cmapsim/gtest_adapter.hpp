@@ -1,12 +1,14 @@
-// Part of cmapsim/test.hpp: the adapter of GoogleTest and GoogleMock (cmapsim/body.hpp).
+// Part of cmapsim/test.hpp: the adapter for GoogleTest and GoogleMock (see cmapsim/body.hpp).
 //
-// A source may include gtest.h before this header, after it, or not at all. So the adapter is a
-// template, which the compiler instantiates at the end of the source if gtest.h has come by then.
+// A source file may include gtest.h before this header, after it, or not at all. The adapter is
+// therefore a template, which is instantiated at the end of the file if gtest.h has been included.
 //
-// The adapter declares the namespace `testing`, which a program without GoogleTest may use as a
-// name of its own. So it needs a macro that gtest.h defines, and the flags of pkg-config for gtest
-// too. A property cannot shrink without the adapter, so cmapsim/rapidcheck.hpp always asks for it.
-// That header and cmapsim/gtest.hpp include this one again, because they may come later.
+// The adapter declares the namespace `testing`, a name that a program without GoogleTest may use
+// for something else. So it is enabled only by a macro that gtest.h and pkg-config's flags for
+// gtest define. cmapsim/rapidcheck.hpp always enables it, because shrinking a property needs it.
+// That header and cmapsim/gtest.hpp include this one again, in case it was disabled the first time.
+//
+// Without the adapter, the test's result does not have the line number of a failed assertion.
 #if (defined(GTEST_HAS_PTHREAD) || defined(CMAPSIM_WANTS_GTEST_ADAPTER)) && \
     !defined(CMAPSIM_GTEST_ADAPTER_HPP)
 #define CMAPSIM_GTEST_ADAPTER_HPP
@@ -47,7 +49,7 @@ class GoogleTestAdapter : public Listener {
   }
 
  private:
-  // GoogleTest owns the one object.
+  // GoogleTest owns the only instance.
   static GoogleTestAdapter& Get() {
     static GoogleTestAdapter* const one = [] {
       auto* const made = new GoogleTestAdapter;
@@ -105,8 +107,8 @@ class GoogleTestAdapter : public Listener {
     ++TheFrameworks().ended_tests;
   }
 
-  // The failures of a property's last failing case, which is the shrunk one. They wait for the end
-  // of the test, because each later body would see them in HasFailure.
+  // The failures of a property's last failing case, which is the shrunk one. They are reported only
+  // at the end of the test, because HasFailure would otherwise be true in all later cases.
   std::vector<Failure> last_case_;
 };
 

@@ -1,11 +1,11 @@
-// Part of cmapsim/test.hpp: faults that are aimed at a function of libcmap.
+// Part of cmapsim/test.hpp: injects faults into calls of libcmap functions.
 //
 //   cmapsim::OnCall(cmap_dispatch).Fail(CS_ERR_NO_MEMORY);
 //   cmapsim::OnCall(cmap_get_uint32).ForKey("nodelist.*").Nth(2).Fail(CS_ERR_TRY_AGAIN);
 //   cmapsim::OnCall(cmap_track_add).Delay(2s);
 //   cmapsim::OnCall(cmap_dispatch).Always().Signal(SIGHUP);
 //
-// cmapsim/test.h has the rules, at cmapsim_fail_call.
+// See cmapsim_fail_call in cmapsim/test.h for the detailed rules.
 #pragma once
 
 #include <cmapsim/test.h>
@@ -16,7 +16,7 @@
 
 namespace cmapsim {
 
-// Selects calls of a function. Fail, Delay or Signal ends the statement, and injects the fault.
+// Selects calls of a function. End the statement with Fail, Delay or Signal to set up the fault.
 // `Result` is cs_error_t.
 template <typename Result>
 class CallsOf {

@@ -1,4 +1,4 @@
-// Part of cmapsim/rapidcheck.hpp: notes where the cases of a property run, and counts their faults.
+// Part of cmapsim/rapidcheck.hpp: records where a property's cases run, and counts their faults.
 #pragma once
 
 #include <rapidcheck.h>
@@ -15,9 +15,9 @@
 namespace cmapsim {
 namespace internal {
 
-// RapidCheck does not tell when a property ends. So a property is known by the type of its body
-// and by GoogleTest's running test. It has ended when as many cases have passed as RapidCheck asks
-// for, or when another one begins.
+// RapidCheck does not report when a property ends. A property is therefore identified by the type
+// of its body and by the current GoogleTest test. It is considered finished when the required
+// number of cases has passed, or when another property starts.
 class PropertySummary {
  public:
   static PropertySummary& Of(const std::function<void()>& function) {
@@ -73,8 +73,8 @@ class PropertySummary {
     if (cases_ == rc::detail::configuration().testParams.maxSuccess || (cases_ > 0 && !has_failed_)) {
       std::cerr << "cmapsim: cases on the virtual host: " << hosted_cases_;
       if (needs_worlds()) std::cerr << "; in worlds: " << cases_ - hosted_cases_ << ", because " << why_worlds_;
-      std::cerr << "\ncmapsim: faults that were injected, in how many of " << cases_
-                << (cases_ == 1 ? " case:" : " cases:") << (cases_with_.empty() ? " none" : "") << "\n";
+      std::cerr << "\ncmapsim: faults injected in " << cases_ << (cases_ == 1 ? " case" : " cases")
+                << (cases_with_.empty() ? ": none" : ", with the number of cases for each:") << "\n";
       for (const auto& one : cases_with_) std::cerr << "  " << one.first << " " << one.second << "\n";
     }
     Forget();
@@ -88,7 +88,7 @@ class PropertySummary {
 
   const void* body_ = nullptr;
   int test_ = 0;
-  bool has_failed_ = false;  // the cases that pass may then be those of shrinking
+  bool has_failed_ = false;  // if so, passing cases may be shrinking attempts
   int cases_ = 0;
   int hosted_cases_ = 0;
   std::string why_worlds_;  // empty: the cases run on the virtual host

@@ -1,11 +1,11 @@
-// Properties: RapidCheck generates the faults, and the schedule of the threads.
+// Property-based tests, in which RapidCheck generates the faults and the thread schedule.
 //
 //   #include <cmapsim/rapidcheck.hpp>
 //
-//   rc::check("an answer is right, or there is none", [](cmapsim::Schedule schedule) {
+//   rc::check("a read is correct or fails", [](cmapsim::Schedule schedule) {
 //     const auto faults = *cmapsim::SomeFaults();    // or SomeFaults(CMAPSIM_DELAYS | CMAPSIM_SIGNALS)
 //     cmapsim::Property([&] {
-//       schedule.Begin();                             // first of all
+//       schedule.Begin();                             // must be the first call
 //       cmapsim::Set("app.quota", uint32_t{20});
 //       for (const auto& fault : faults) fault.Inject();
 //       uint32_t quota = 0;
@@ -13,8 +13,9 @@
 //     });
 //   });
 //
-// RapidCheck shrinks a failing case to fewer, earlier and shorter faults. Each case is a process of
-// its own. Link with -lrapidcheck. docs/guides/properties.md is the guide.
+// RapidCheck shrinks a failing case to fewer, earlier and shorter faults. Each case runs in a
+// separate process, and can log up to 1 MiB with RC_LOG. Link with -lrapidcheck. See
+// docs/guides/properties.md for an introduction.
 #pragma once
 
 #if __has_include(<gtest/gtest.h>)
@@ -40,15 +41,15 @@
 #include <utility>
 #include <vector>
 
-// Tells libcmapsim_test to load the virtual host before main.
+// Makes libcmapsim_test load the virtual host before main.
 extern "C" {
 __attribute__((weak, visibility("default"))) char cmapsim_has_properties = 1;
 }
 
 namespace cmapsim {
 
-// Gives the signal a handler that does nothing, unless it has one. Only then does it interrupt
-// calls.
+// Installs an empty handler for the signal, unless it already has one. The signal interrupts calls
+// only if it has a handler.
 inline void CatchSignal(int signal, int flags) {
   struct sigaction action = {};
   if (sigaction(signal, nullptr, &action) != 0 || action.sa_handler != SIG_DFL) return;
@@ -57,14 +58,15 @@ inline void CatchSignal(int signal, int flags) {
   sigaction(signal, &action, nullptr);
 }
 
-// One fault, as cmapsim_inject takes it.
+// A generated fault, with the arguments for cmapsim_inject.
 struct Fault {
   std::string fault;
   int64_t nth;                        // from 1
-  std::chrono::nanoseconds delay{0};  // for how long it can hold the client up
-  int signal = 0;                     // these two are for CatchSignal
+  std::chrono::nanoseconds delay{0};  // how long the fault can delay the client
+  int signal = 0;                     // this and signal_flags are passed to CatchSignal
   int signal_flags = 0;
-  // Not 0: it comes this long after Inject, and not at a request. `delay` includes this time.
+  // If non-zero, the fault occurs this long after Inject, instead of at a request. `delay` includes
+  // this time.
   std::chrono::nanoseconds after{0};
 
   void Inject() const {
@@ -74,7 +76,7 @@ struct Fault {
   }
 };
 
-// Prints the calls that repeat it in a test.
+// Prints the statements that reproduce the fault in a unit test.
 inline std::ostream& operator<<(std::ostream& out, const Fault& fault) {
   if (fault.signal != 0) {
     out << "CatchSignal(SIG" << sigabbrev_np(fault.signal)
@@ -87,8 +89,8 @@ inline std::ostream& operator<<(std::ostream& out, const Fault& fault) {
   return out << "Inject(\"" << fault.fault << "\", " << fault.nth << ")";
 }
 
-// RapidCheck prints a counterexample with these two. A unit test that repeats it needs the first
-// call, because the fixed client may no longer reach the faults.
+// RapidCheck uses these two functions to print a counterexample. A unit test that reproduces it
+// needs AllowUnreachedFaults, because the fixed client may no longer reach the faults.
 inline void showValue(const std::vector<Fault>& faults, std::ostream& out) {
   out << "AllowUnreachedFaults();";
   for (const Fault& fault : faults) out << "\n" << fault << ";";
@@ -97,11 +99,11 @@ inline void showValue(const Fault& fault, std::ostream& out) {
   showValue(std::vector<Fault>{fault}, out);
 }
 
-// The schedule of the threads, and the transport that the client uses.
+// The thread schedule, and the transport that the client uses.
 struct Schedule {
   uint64_t seed;
-  int64_t one_in;  // before one in so many calls another thread goes on; 0: only when one waits
-  bool socket;     // instead of shared memory
+  int64_t one_in;  // switch threads before one in this many calls; 0: only when one blocks
+  bool socket;     // use sockets instead of shared memory
 
   std::string Plan() const {
     std::string plan = "cmapsim: 1\ngenerated: true\nseed: " + std::to_string(seed) + "\n";
@@ -109,7 +111,7 @@ struct Schedule {
     if (one_in > 0) plan += "schedule: {one_in: " + std::to_string(one_in) + "}\n";
     return plan;
   }
-  // The body's first call.
+  // This must be the first call in the test body.
   void Begin() const { UsePlan(Plan()); }
 };
 
@@ -140,15 +142,16 @@ inline Fault FaultOf(const cmapsim_fault_row& row, int64_t nth, Delay delay) {
           std::chrono::nanoseconds(delay.ns)};
 }
 
-// Generates a number below `count` evenly, whatever the size of the case. It shrinks towards 0.
+// Generates a uniformly distributed number below `count`, regardless of the size of the case. It
+// shrinks towards 0.
 inline rc::Gen<size_t> Below(size_t count) {
   return rc::gen::resize(rc::kNominalSize, rc::gen::inRange<size_t>(0, count));
 }
 
 }  // namespace internal
 
-// The delays and errors that the generators draw from, each delay a minute long. Those of the
-// service come first.
+// Returns the delays and errors that the generators choose from, as strings for Inject. Each delay
+// is one minute, and service faults come first.
 inline const std::vector<std::string>& FairFaults() {
   static const std::vector<std::string> faults = [] {
     std::vector<std::string> all;
@@ -160,11 +163,12 @@ inline const std::vector<std::string>& FairFaults() {
   return faults;
 }
 
-// Generates a fault that a correct kernel and a correct service can cause. `kinds` has one or more
-// of CMAPSIM_DELAYS, CMAPSIM_SIGNALS and CMAPSIM_ERRORS. A pause is a delay, and a death an error.
+// Generates a fault that a correct kernel and a correct service can cause. `kinds` is a combination
+// of CMAPSIM_DELAYS, CMAPSIM_SIGNALS and CMAPSIM_ERRORS. Pausing the service counts as a delay, and
+// killing it counts as an error.
 inline rc::Gen<Fault> AnyFault(int kinds = internal::kAllKinds) {
   constexpr size_t kLast = 20;  // small clients make few requests
-  // Half of the deaths and closes come after one of these `delays`, from 10 ms to 10 minutes.
+  // Half of the kills, restarts and closes are timed by one of `delays`, from 10 ms to 10 minutes.
   constexpr size_t kFirstTime = 2;
   constexpr size_t kTimes = 8;
   static const std::vector<internal::Delay> delays = {{"1us", CMAPSIM_MICROSECOND},
@@ -186,7 +190,7 @@ inline rc::Gen<Fault> AnyFault(int kinds = internal::kAllKinds) {
   for (const cmapsim_fault_row& row : rows) {
     ends.push_back((ends.empty() ? 0 : ends.back()) + static_cast<size_t>(row.weight));
   }
-  // The smaller of two numbers prefers early occurrences, which more runs reach.
+  // Taking the smaller of two numbers favours early occurrences, which more runs reach.
   const auto make = [rows, ends](size_t share, size_t one, size_t other, size_t delay, size_t time) {
     const auto row =
         rows.begin() + (std::upper_bound(ends.begin(), ends.end(), share) - ends.begin());
@@ -204,14 +208,15 @@ inline rc::Gen<Fault> AnyFault(int kinds = internal::kAllKinds) {
                         internal::Below(delays.size()), internal::Below(2 * kTimes));
 }
 
-// Generates up to eight such faults. With many more, a later one mostly repairs the harm of an
-// earlier one, because the client connects again.
+// Generates up to eight such faults. With many more, a later fault would usually hide the damage
+// done by an earlier one, because it makes the client reconnect.
 inline rc::Gen<std::vector<Fault>> SomeFaults(int kinds = internal::kAllKinds) {
   return rc::gen::resize(8, rc::gen::container<std::vector<Fault>>(AnyFault(kinds)));
 }
 
-// Lets all these faults pass, and starts the service if one has killed it. `reconnect`: how long
-// the client may need to connect again. A function of your own with this name takes precedence.
+// Waits until all these faults are over, and restarts the service if one of them killed it.
+// `reconnect` is the time that the client may need to reconnect. This is a template, so that your
+// own function with the same name takes precedence.
 template <typename Faults>
 void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::chrono::seconds(10)) {
   std::chrono::nanoseconds quiet = std::chrono::minutes(1);
@@ -222,9 +227,9 @@ void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::
   } while (ServiceState() != CMAPSIM_RUNNING);
 }
 
-// Runs a body with a simulated corosync of its own, as a case of the property that calls this. The
-// macros of RapidCheck and GoogleTest work in it, and so does CMAPSIM_CHECK. After the last case of
-// a property that passes, standard error says where the cases ran and which faults they had.
+// Runs a test body as one case of the enclosing property, with its own simulated corosync. The body
+// can use RapidCheck's and GoogleTest's macros, and CMAPSIM_CHECK. When a property passes, a
+// summary on standard error shows where its cases ran and which faults were injected.
 inline void Property(const std::function<void()>& body) {
   internal::PropertySummary& summary = internal::PropertySummary::Of(body);
   const auto with_faults = [&body] {
@@ -233,8 +238,8 @@ inline void Property(const std::function<void()>& body) {
   };
   const internal::Outcome outcome = internal::RunBody(
       "property", with_faults, summary.needs_worlds() ? &cmapsim_run : &cmapsim_run_case);
-  // A failed RC_ASSERT fails only the case, because a test may expect that rc::check fails. No test
-  // expects any other failure, such as a crash, so that also fails the running GoogleTest test.
+  // A failed RC_ASSERT fails only the case, because a test may expect rc::check to fail. No test
+  // expects any other failure, such as a crash, so that also fails the current GoogleTest test.
   if (outcome.by_googletest || (!outcome.result.passed && !outcome.by_rapidcheck)) {
     internal::TellTest(outcome);
   }

@@ -1,4 +1,4 @@
-// Part of cmapsim/rapidcheck.hpp: the adapter of RapidCheck (cmapsim/body.hpp).
+// Part of cmapsim/rapidcheck.hpp: the adapter for RapidCheck (see cmapsim/body.hpp).
 #pragma once
 
 #include <rapidcheck.h>
@@ -14,7 +14,7 @@
 namespace cmapsim {
 namespace internal {
 
-// What an outcome means for a case. GTEST_SKIP skips the test, and so discards no case.
+// Converts an outcome to a case result. GTEST_SKIP skips the test instead of discarding the case.
 inline rc::detail::CaseResult CaseOf(const Outcome& outcome) {
   using Type = rc::detail::CaseResult::Type;
   const bool discards = outcome.result.skipped && !outcome.by_googletest;
@@ -24,7 +24,7 @@ inline rc::detail::CaseResult CaseOf(const Outcome& outcome) {
   return rc::detail::CaseResult(type, outcome.result.message);
 }
 
-// It is RapidCheck's context while a body runs, and the buffer of that context's log.
+// Acts as RapidCheck's context while a test body runs, and as the stream buffer for its log.
 class RapidCheckAdapter : public rc::detail::PropertyContext, private std::streambuf {
  public:
   static void Register() {
@@ -62,7 +62,7 @@ class RapidCheckAdapter : public rc::detail::PropertyContext, private std::strea
     }
   }
 
-  // Nobody catches the exception of RC_ASSERT in a thread that the body has started.
+  // Handles the uncaught exception of an RC_ASSERT in a thread that the test started.
   [[noreturn]] static void Terminate() {
     if (std::current_exception() != nullptr && TakesException()) cmapsim_end();
     Get().terminate_();

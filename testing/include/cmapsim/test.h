@@ -1,11 +1,11 @@
-/* Tests of programs and libraries that use CMAP, each with a simulated corosync of its own.
+/* Unit tests for CMAP clients. Each test gets its own simulated corosync.
  *
- *   static void follows_the_target(void *unused) {        // one test's body
+ *   static void follows_the_target(void *unused) {        // the test body
  *     struct thermostat t;
- *     cmapsim_set("room.target", "uint32:21");            // the service has this key
+ *     cmapsim_set("room.target", "uint32:21");            // create a key
  *     CMAPSIM_CHECK(thermostat_open(&t) == 0);            // the code under test, unmodified
- *     cmapsim_after(CMAPSIM_HOUR, change_target, NULL);   // while the code waits
- *     CMAPSIM_CHECK(thermostat_wait(&t) == 18);           // an hour later, in a millisecond
+ *     cmapsim_after(CMAPSIM_HOUR, change_target, NULL);   // runs while the code is blocked
+ *     CMAPSIM_CHECK(thermostat_wait(&t) == 18);           // returns a virtual hour later
  *     thermostat_close(&t);
  *   }
  *
@@ -15,21 +15,18 @@
  *     return !result->passed;
  *   }
  *
- * Link with -lcmapsim_test. GoogleTest has cmapsim/gtest.hpp, cmocka has cmapsim/cmocka.h, and
- * Check has cmapsim/check.h. docs/guides/client_tests.md is the guide.
+ * Link with -lcmapsim_test. Include cmapsim/gtest.hpp for GoogleTest, cmapsim/cmocka.h for cmocka,
+ * or cmapsim/check.h for Check. See docs/guides/client_tests.md for an introduction.
  *
- * Each body runs in a process of its own, forked from the test program, in a world of its own:
- * the service is fresh, time is virtual, and nothing sleeps. The body's threads, and the programs
- * and scripts that it starts, are in that world too. What the body changes in memory is
- * not seen by other tests. A body that crashes, exits or never returns fails its test, and no
- * other.
+ * Each test body runs in a forked process, inside a new world: a sandbox with a fresh corosync and
+ * a virtual clock. Threads and programs that the test starts are in the same world. Changes to
+ * memory are not visible to other tests. If a test crashes, exits or hangs, only that test fails.
  *
- * The test program starts itself again under `cmapsim run`, before main. The command is the one
- * that the variable CMAPSIM names, or the one in PATH.
+ * Before main, the test program re-executes itself under `cmapsim run`. It uses the command named
+ * by the environment variable CMAPSIM, or else the one in PATH.
  *
- * Strings that functions return belong to this library. They stay valid until the next call of the
- * same function. A call with a wrong argument, such as an unknown fault, fails the test and says
- * what is wrong.
+ * Returned strings are owned by this library, and remain valid until the next call of the same
+ * function. An invalid argument, such as an unknown fault, fails the test with an explanation.
  */
 #ifndef CMAPSIM_TEST_H
 #define CMAPSIM_TEST_H
@@ -54,224 +51,242 @@ extern "C" {
 /* Running a test ------------------------------------------------------------------------------ */
 
 enum cmapsim_kind {
-  CMAPSIM_FAILED = 1, /* and the body went on */
-  CMAPSIM_FATAL = 2,  /* and the body ended there */
+  CMAPSIM_FAILED = 1, /* the test continued */
+  CMAPSIM_FATAL = 2,  /* the test ended at this point */
   CMAPSIM_SKIPPED = 3
 };
 
 struct cmapsim_failure {
   enum cmapsim_kind kind;
-  const char* file; /* "" if it has no place, such as a deadlock */
+  const char* file; /* "" if the failure has no source location, as with a deadlock */
   int line;
   const char* message;
 };
 
 struct cmapsim_result {
-  int passed;  /* 1: nothing failed. A skipped test has passed. */
-  int skipped; /* 1: the body reported CMAPSIM_SKIPPED */
-  /* All failures as one text, with an excerpt of the trace; "" if there are none. */
+  int passed;  /* 1 if nothing failed, even if the test was skipped */
+  int skipped; /* 1 if the test reported CMAPSIM_SKIPPED */
+  /* All failure messages, followed by an excerpt of the trace; "" if there are none. */
   const char* message;
   /* How the run ended: "finished", "deadlock poll", "crash SIGSEGV", "exit 0", "hang". */
   const char* ending;
-  /* What happened, a line for each event (docs/reference/traces.md). */
+  /* The trace, with one line per event (docs/reference/traces.md). */
   const char* trace;
   size_t failure_count;
   const struct cmapsim_failure* failures;
 };
 
-/* Runs a test's body and returns for every ending, a crash included. The result is valid until the
- * next cmapsim_run. `name` is for people, and for the file of the trace. */
+/* Runs a test body and returns its result, even if it crashes. The result is valid until the next
+ * cmapsim_run. `name` identifies the test, and is used to name its trace file. */
 const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* context),
                                          void* context);
 
-/* For cmapsim/rapidcheck.hpp, which loads the virtual host: like cmapsim_run, but the body runs there
- * if it can. If it cannot, or fails there, it runs again in a world. */
+/* Used by cmapsim/rapidcheck.hpp. Like cmapsim_run, but tries the faster virtual host first. If the
+ * test cannot run there, or fails there, it is rerun in a world. */
 const struct cmapsim_result* cmapsim_run_case(const char* name, void (*body)(void* context),
                                               void* context);
 
-/* For adapters of test frameworks. The functions below work only in a body. Elsewhere they call this
- * handler, which fails the running test and does not return. Without one they abort. */
+/* For test framework adapters. The functions below work only inside a test body. If one is called
+ * elsewhere, it calls this handler, which must fail the current test and not return. Without a
+ * handler, the program aborts. */
 void cmapsim_on_wrong_use(void (*handler)(const char* message));
 
-/* In a body: what the test finds. ------------------------------------------------------------- */
+/* Reporting failures -------------------------------------------------------------------------- */
 
-/* Ends the body with a failure if the condition does not hold. */
+/* Fails and ends the test if the condition is false. */
 #define CMAPSIM_CHECK(condition) \
   ((condition) ? (void)0 : cmapsim_fail(__FILE__, __LINE__, "expected: " #condition))
 
-/* Ends the body with a failure. */
+/* Fails and ends the test. */
 void cmapsim_fail(const char* file, int line, const char* message) __attribute__((noreturn));
 
-/* Adds a failure and returns. `file` may be "". For adapters of test frameworks. */
+/* For test framework adapters. Records a failure or a skip, and returns. `file` may be "". */
 void cmapsim_report(enum cmapsim_kind kind, const char* file, int line, const char* message);
 
-/* Ends the body from any of its threads, with what has been reported. It looks for no leaks. For
- * adapters of test frameworks. */
+/* For test framework adapters. Ends the test from any of its threads, with the failures recorded so
+ * far, and without checking for leaks. */
 void cmapsim_end(void) __attribute__((noreturn));
 
-/* For the adapters of C++: texts that a body leaves to the test program, even if it crashes. */
+/* For the C++ adapters. A note is text that the test body passes to the test program. It is kept
+ * even if the test crashes. */
 enum cmapsim_topic {
-  CMAPSIM_NOTE_GOOGLETEST = 0, /* not empty: GoogleTest has reported a failure or a skip */
+  CMAPSIM_NOTE_GOOGLETEST = 0, /* non-empty if GoogleTest reported a failure or a skip */
   CMAPSIM_NOTE_RAPIDCHECK = 1, /* the same for RapidCheck */
-  CMAPSIM_NOTE_LOG = 2,        /* of RC_LOG */
-  CMAPSIM_NOTE_TAGS = 3,       /* of RC_TAG */
-  CMAPSIM_NOTE_PROPERTY = 4,   /* not empty: the body is one case of a property */
-  CMAPSIM_NOTE_STEPS = 5,      /* cmapsim's own: the arguments of steps, for the report */
-  CMAPSIM_NOTE_WORLD = 6       /* why the result of cmapsim_run_case is that of a world */
+  CMAPSIM_NOTE_LOG = 2,        /* the output of RC_LOG */
+  CMAPSIM_NOTE_TAGS = 3,       /* the tags from RC_TAG */
+  CMAPSIM_NOTE_PROPERTY = 4,   /* non-empty if the test is a case of a property */
+  CMAPSIM_NOTE_STEPS = 5,      /* internal: the arguments of steps, for the report */
+  CMAPSIM_NOTE_WORLD = 6       /* why cmapsim_run_case had to use a world */
 };
-/* Appends to the topic's text, which holds 1 MiB. */
+/* Appends to the note for this topic, which can hold up to 1 MiB. */
 void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size);
-/* Outside of a body: the topic's text in the last cmapsim_run. It can contain null bytes. */
+/* Returns the note from the last cmapsim_run, which may contain null bytes. Call it outside the
+ * test body. */
 const char* cmapsim_noted(enum cmapsim_topic topic, size_t* size);
 
-/* In a body: the service's map. ----------------------------------------------------------------
+/* Keys -------------------------------------------------------------------------------------------
  *
- * Values are texts as in plans and traces: uint32:3000  int8:-1  string:"blue"  binary:00ff
- * (docs/reference/plans.md). The service itself makes the change, so read-only keys can change too.
- * Clients that track the key are notified.
+ * Values are strings in the syntax of plans (docs/reference/plans.md), such as uint32:3000,
+ * int8:-1, string:"blue" or binary:00ff. The simulated service makes each change itself, so even
+ * read-only keys can be changed. Clients that track the key are notified.
  *
- * These functions work whatever faults have done to the service:
+ * These functions also work after an injected fault has paused or killed the service:
  *
- *   paused  A change waits until the service goes on, so virtual time passes.
- *   dead    A change is dropped: the service comes back with its initial keys anyway.
+ *   paused  A change blocks until the service resumes, so virtual time passes.
+ *   killed  A change is discarded, because the service restarts with its initial keys anyway.
  *
- * Meanwhile cmapsim_get returns the key's last value. Beside the real corosync it waits for a
- * paused daemon, and returns NULL for a dead one. In a test without such a fault, a change after
- * cmapsim_stop or cmapsim_kill is a mistake, and fails the test. */
+ * In both states, cmapsim_get returns the key's last value. With the real corosync, it instead
+ * waits for a paused daemon, and returns NULL if the daemon is not running. If the test has no such
+ * fault, changing a key after cmapsim_stop or cmapsim_kill fails the test. */
 
 void cmapsim_set(const char* key, const char* value);
-/* The same for a string, without quotes and escapes. */
+/* Sets a string value. `text` needs no quotes or escapes. */
 void cmapsim_set_string(const char* key, const char* text);
-/* Deletes a key. It must exist, unless the test has a fault that kills or restarts the service. */
+/* Deletes a key. The key must exist, unless the test has a fault that kills or restarts the
+ * service. */
 void cmapsim_delete(const char* key);
-/* The key's value, as such a text; NULL if there is no such key. */
+/* Returns the key's value in the syntax above, or NULL if the key does not exist. */
 const char* cmapsim_get(const char* key);
-/* The bytes of the key's value. The test fails and ends unless the key exists and has this type,
- * such as "uint32" or "string". A null byte follows the value, and is not counted in `size`, which
- * may be NULL. */
+/* Returns the raw bytes of the key's value. The test fails and ends unless the key exists and has
+ * this type, such as "uint32" or "string". The value is followed by a null byte, which is not
+ * included in `*size`. `size` may be NULL. */
 const void* cmapsim_get_as(const char* key, const char* type, size_t* size);
 
-/* In a body: the cluster. ----------------------------------------------------------------------
+/* Configuration and membership -------------------------------------------------------------------
  *
- * Keys change in corosync's order, and each function returns when the change is complete. The rules
- * above for a paused or dead service apply. */
+ * Keys change in the same order as in corosync, and each function returns when the change is
+ * complete. The rules above for a paused or killed service also apply here. */
 
 struct cmapsim_setting {
   const char* key;
-  /* An integer or a string, as for cmapsim_set. NULL removes the key, or all keys below a name that
-   * ends with a dot. */
+  /* An integer or a string, as for cmapsim_set. NULL removes the key; if `key` ends with a dot,
+   * NULL removes all keys with that prefix. */
   const char* value;
 };
 /* Edits corosync.conf, and reloads it as `corosync-cfgtool -R` does. `count` may be 0. */
 void cmapsim_reload(const struct cmapsim_setting* settings, size_t count);
-/* A node joins or leaves the membership; the nodelist does not change. `address` may be NULL for
- * 127.0.0.NODE. With the real corosync these start and kill the daemon of another node of --config,
- * which keeps its address from there. */
+/* Adds a node to the membership, or removes it, without changing the nodelist. If `address` is
+ * NULL, it is 127.0.0.NODE. With the real corosync, these functions start and kill the daemon of
+ * any node in the --config file except the first, and the node keeps its configured address. */
 void cmapsim_join_node(uint32_t node, const char* address);
 void cmapsim_leave_node(uint32_t node);
-/* 1 under `cmapsim run --corosync`, and 0 with the simulated service. It also works outside a body. */
+/* Returns 1 under `cmapsim run --corosync`, and 0 with the simulated service. It can also be called
+ * outside a test body. */
 int cmapsim_is_real_corosync(void);
 
-/* In a body: the service's process. ----------------------------------------------------------- */
+/* The service process ------------------------------------------------------------------------- */
 
-void cmapsim_kill(void);     /* It dies at once, and with it all connections. */
-void cmapsim_start(void);    /* It comes back, without the keys that were set since its start. */
-void cmapsim_stop(void);     /* It hangs: requests wait. */
-void cmapsim_continue(void); /* It goes on. */
+void cmapsim_kill(void);     /* Kills the service, which closes all connections. */
+void cmapsim_start(void);    /* Restarts it. Keys that were set since it started are lost. */
+void cmapsim_stop(void);     /* Pauses it, so that requests block. */
+void cmapsim_continue(void); /* Resumes it. */
 
 enum cmapsim_service_state {
   CMAPSIM_RUNNING = 1,
-  CMAPSIM_STOPPED = 2, /* or paused by a fault */
+  CMAPSIM_STOPPED = 2, /* by cmapsim_stop, or by a fault */
   CMAPSIM_DEAD = 3     /* also during a restart */
 };
 enum cmapsim_service_state cmapsim_state(void);
 
-/* In a body: faults in calls of libcmap. ---------------------------------------------------------
+/* Faults in libcmap calls ------------------------------------------------------------------------
  *
  *   cmapsim_fail_call("cmap_dispatch", NULL, 1, CS_ERR_NO_MEMORY);
  *   cmapsim_fail_call("cmap_get_uint32", "nodelist.*", 2, CS_ERR_TRY_AGAIN);
  *   cmapsim_delay_call("cmap_track_add", NULL, CMAPSIM_ALWAYS, 2 * CMAPSIM_SECOND);
  *
- * The fault hits the nth matching call from now on, counted from 1 over all threads and processes
- * of the test. Calls that libcmap or cmapsim make themselves do not count. `key` is a shell pattern
- * for the call's key or prefix. NULL matches every call, and is required for a function without a
- * key. If two errors or two signals hit one call, the later fault wins.
+ * The fault is injected into the nth matching call from now on. Calls are counted from 1, across
+ * all threads and processes of the test. Calls made by libcmap or cmapsim themselves are not
+ * counted, nor are those from a signal handler that interrupted libcmap.
  *
- * The test fails if the body returns and a fault was never injected, unless its `nth` is
- * CMAPSIM_ALWAYS or the body is a case of a property. */
+ * `key` is a shell pattern that must match the call's key or prefix. NULL matches every call, and
+ * is required if the function has no key argument. If two errors or two signals select the same
+ * call, the later one takes precedence.
+ *
+ * The test fails if it returns and a fault was never injected, unless that fault's `nth` is
+ * CMAPSIM_ALWAYS or the test is a case of a property. */
 
 #define CMAPSIM_ALWAYS 0
-/* The call returns this cs_error_t. It has no effect, and leaves its output arguments untouched. */
+/* Makes the call return this cs_error_t, without any effect and without writing its outputs. If
+ * cmap_finalize fails in this way, its connection stays open but is not reported as a leak. */
 void cmapsim_fail_call(const char* function, const char* key, int64_t nth, int error);
-/* The call starts this much later. */
+/* Delays the start of the call. */
 void cmapsim_delay_call(const char* function, const char* key, int64_t nth, int64_t delay_ns);
-/* The calling thread gets the signal while the call waits, or else as it returns. */
+/* Sends the signal to the calling thread while the call is blocked, or otherwise as it returns. */
 void cmapsim_signal_call(const char* function, const char* key, int64_t nth, int signal);
-/* For OnCall in C++: the name of the libcmap function at this address, or NULL if it is none. */
+/* Used by OnCall. Returns the name of the libcmap function at this address, or NULL if there is
+ * none. */
 const char* cmapsim_function_name(void (*function)(void));
 
-/* In a body: faults of the host and the service. -----------------------------------------------
+/* Host and service faults ------------------------------------------------------------------------
  *
- * `fault` is a fault's name with its fields, as in a plan (docs/reference/faults.md). It is
- * injected at the nth of its occurrences from now on, from 1; with 0 at every one.
+ * `fault` is the name of a fault followed by its fields, as in a plan (docs/reference/faults.md).
+ * It is injected into the nth matching call or request from now on, counted from 1. If `nth` is 0,
+ * it is injected into every one.
  *
  *   cmapsim_inject("service.process.kill", 2);
  *   cmapsim_inject("service.reply.error, error: CS_ERR_TRY_AGAIN", 1);
  *   cmapsim_inject("host.poll.errno, errno: EINTR", 0);
  *
- * Host faults are injected into the body's process, or with `process` into all that run a program:
+ * Host faults apply to the test's own process. With the field `process`, they apply instead to all
+ * processes that run the named program:
  *
  *   cmapsim_inject("host.connect.errno, errno: EACCES, process: corosync-cmapctl", 1);
  *
- * The test fails if the body returns and one of its faults was never injected. That does not apply
- * in a property, to a fault with `nth` 0 or `optional: true`, or to those of a generated plan. */
+ * The test fails if it returns and one of its faults was never injected. This rule does not apply
+ * in a property, to a fault with `nth` 0 or `optional: true`, or to the faults of a generated
+ * plan. */
 void cmapsim_inject(const char* fault, int64_t nth);
-/* Injects service.process.kill, service.process.restart or service.connection.close at once, while
- * the clients may be idle. It closes the oldest connection, and counts as a request. The fault waits
- * for the next request if there is no connection, beside the real corosync, and over sockets, where
- * libqb would never wake a client that polls. */
+/* Injects service.process.kill, service.process.restart or service.connection.close immediately,
+ * even if the clients are idle. The injection counts as a request, and service.connection.close
+ * closes the oldest connection.
+ *
+ * The fault is deferred to the next request if no client is connected, with the real corosync, and
+ * with the socket transport, where libqb would never wake a client that is polling. */
 void cmapsim_inject_now(const char* fault);
-/* Lets this test pass even if a fault is never injected. It may come before cmapsim_load_plan. */
+/* Lets this test pass even if a fault is never injected. It may be called before
+ * cmapsim_load_plan. */
 void cmapsim_allow_unreached_faults(void);
 
-/* For generators, such as those of cmapsim/rapidcheck.hpp: the faults that a correct kernel and a
- * correct service can cause, from index 0 until it returns NULL. It also works outside a body. */
+/* For fault generators, such as those in cmapsim/rapidcheck.hpp. cmapsim_fair_fault enumerates the
+ * faults that a correct kernel and a correct service can cause: call it with increasing indices
+ * from 0 until it returns NULL. It can also be called outside a test body. */
 enum cmapsim_fault_kind { CMAPSIM_DELAYS = 1, CMAPSIM_SIGNALS = 2, CMAPSIM_ERRORS = 4 };
 struct cmapsim_fault_row {
-  const char* fault; /* as cmapsim_inject takes it, without its delay */
+  const char* fault; /* the argument for cmapsim_inject, without the delay */
   enum cmapsim_fault_kind kind;
-  int weight;         /* how often to draw it, relative to the others */
-  int64_t longest_ns; /* the longest delay to give it; 0: it takes none */
-  int signal;         /* that needs a handler; 0: none */
-  int signal_flags;   /* of that handler: SA_RESTART, or 0 */
-  int at_any_time;    /* 1: cmapsim_inject_now takes it, too */
+  int weight;         /* how often to choose it, relative to the other faults */
+  int64_t longest_ns; /* the maximum delay, or 0 if the fault has no delay */
+  int signal;         /* the signal that needs a handler, or 0 */
+  int signal_flags;   /* the flags for that handler: SA_RESTART or 0 */
+  int at_any_time;    /* 1 if cmapsim_inject_now also accepts the fault */
 };
 const struct cmapsim_fault_row* cmapsim_fair_fault(size_t index);
 
-/* In a body: time. ---------------------------------------------------------------------------- */
+/* Time ---------------------------------------------------------------------------------------- */
 
-/* Virtual time since the body began. */
+/* Returns the virtual time since the start of the test. */
 int64_t cmapsim_now(void);
-/* Lets this much time pass, like a sleep. Everything that is due meanwhile happens. */
+/* Sleeps in virtual time. All events that are scheduled within that time take place. */
 void cmapsim_advance(int64_t duration_ns);
-/* Calls a function after a delay, while the body waits for something. It has a thread and a stack
- * of its own, so libcmap is never below it. One thread runs at a time: the function needs no
- * locks, and it may call whatever a body may. It is not called if the body ends first. */
+/* Calls a function after a delay, while the test is blocked. The function runs in a separate
+ * thread, so it is never nested inside a libcmap call. It needs no locks, because only one thread
+ * runs at a time, and it may call anything that the test body may. It is not called if the test
+ * ends first. */
 void cmapsim_after(int64_t delay_ns, void (*function)(void* context), void* context);
 
-/* In a body: plans, traces and leaks. --------------------------------------------------------- */
+/* Plans, traces and leaks --------------------------------------------------------------------- */
 
-/* Runs the test with a plan's initial keys, transport, faults, schedule and steps of others. This
- * must be the body's first call. A real corosync may have to start again for it, and the body then
- * begins again too. Relative paths count from the working directory. */
+/* Applies a plan's initial keys, transport, faults, schedule and external steps to the test. This
+ * must be the first call in the test. If a real corosync has to be restarted for the plan, the test
+ * body is restarted too. A relative path is resolved against the working directory. */
 void cmapsim_load_plan(const char* path);
-/* The same with the text of a plan. */
+/* Like cmapsim_load_plan, but takes the text of the plan. */
 void cmapsim_use_plan(const char* plan);
-/* The trace so far. */
+/* Returns the trace so far. */
 const char* cmapsim_trace(void);
-/* At the end of a body nothing may be left open: connections, descriptors, mappings, files,
- * threads, child processes and, with LeakSanitizer, memory. What libcmap or libqb itself leaks does
- * not count. This turns the check off for this test. */
+/* Disables the leak check for this test. By default, a test fails if it leaks a connection, file
+ * descriptor, mapping, file, thread or child process, or if LeakSanitizer finds a memory leak.
+ * Leaks in libcmap or libqb themselves are not reported. */
 void cmapsim_allow_leaks(void);
 
 /* NOLINTEND(modernize-redundant-void-arg) */

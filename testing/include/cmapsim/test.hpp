@@ -1,4 +1,4 @@
-// cmapsim/test.h for C++: tests of clients of CMAP, each with a simulated corosync of its own.
+// The C++ interface for unit tests of CMAP clients. Each test gets its own simulated corosync.
 //
 //   using namespace std::chrono_literals;
 //
@@ -10,8 +10,8 @@
 //   });
 //   if (!result.passed) std::cerr << result.message;
 //
-// cmapsim/test.h says what each function does, and cmapsim/gtest.hpp has macros for GoogleTest.
-// The header needs C++14.
+// Most functions wrap those of cmapsim/test.h, and are documented there. For GoogleTest, include
+// cmapsim/gtest.hpp instead. This header requires C++14.
 #pragma once
 
 #include <cmapsim/test.h>
@@ -35,14 +35,14 @@
 namespace cmapsim {
 
 namespace internal {
-// Every framework fails the one test that throws.
+// In any test framework, an exception fails only the current test.
 [[noreturn]] inline void ThrowWrongUse(const char* message) { throw std::logic_error(message); }
 __attribute__((constructor)) static void TakeWrongUse() { cmapsim_on_wrong_use(ThrowWrongUse); }
 }  // namespace internal
 
-// A body that ends by an exception fails. So does one in which an assertion of GoogleTest or
-// RapidCheck fails, and then the running test or property fails too. Other failures, such as a
-// crash, are only in the result.
+// Runs a test body in a new world, and returns its result. A failed GoogleTest or RapidCheck
+// assertion also fails the enclosing test or property. Other failures, such as a crash, a leak, an
+// uncaught exception or a failed CMAPSIM_CHECK, appear only in the result.
 inline Result Run(const std::string& name, const std::function<void()>& body) {
   const internal::Outcome outcome = internal::RunBody(name, body);
   if (outcome.by_googletest || outcome.by_rapidcheck) {
@@ -53,13 +53,13 @@ inline Result Run(const std::string& name, const std::function<void()>& body) {
 }
 
 namespace internal {
-// The name of CMAP's type of the same size, such as "uint32".
+// Returns the name of the corresponding CMAP type, such as "uint32".
 template <typename Number>
 std::string TypeName() {
   static_assert(std::is_arithmetic<Number>::value && !std::is_same<Number, bool>::value &&
                     !std::is_same<Number, char>::value,
-                "CMAP has no such type: name one, as in uint8_t{1}");
-  static_assert(sizeof(Number) <= sizeof(uint64_t), "CMAP has float and double");
+                "CMAP has no such type; use a fixed-width type, as in uint8_t{1}");
+  static_assert(sizeof(Number) <= sizeof(uint64_t), "CMAP has no type wider than 64 bits");
   if (!std::is_integral<Number>::value) return sizeof(Number) == sizeof(float) ? "float" : "double";
   return (std::is_signed<Number>::value ? "int" : "uint") + std::to_string(sizeof(Number) * 8);
 }
@@ -81,12 +81,12 @@ std::vector<Byte> GetAs(const char* key, const std::vector<Byte>* /*tag*/) {
 }
 }  // namespace internal
 
-// A number as CMAP's type of the same size: uint32_t{7} is uint32:7.
+// Formats a number as a value of the corresponding CMAP type: uint32_t{7} becomes "uint32:7".
 template <typename Number, typename = std::enable_if_t<std::is_arithmetic<Number>::value>>
 std::string ValueOf(Number number) {
   const std::string type = internal::TypeName<Number>();
   if (std::is_integral<Number>::value) return type + ":" + std::to_string(number);
-  uint64_t raw = 0;  // a value's text has the bits, so that it is exact
+  uint64_t raw = 0;  // floating-point values are written as bits, to be exact
   std::memcpy(&raw, &number, sizeof number);
   std::string digits;
   for (size_t i = sizeof number * 2; i-- > 0;) digits += "0123456789abcdef"[raw >> (4 * i) & 15];
@@ -105,19 +105,19 @@ inline void SetString(const std::string& key, const std::string& text) {
   cmapsim_set_string(key.c_str(), text.c_str());
 }
 inline void Delete(const std::string& key) { cmapsim_delete(key.c_str()); }
-// "uint32:7"; empty if there is no such key.
+// Returns the value as a string such as "uint32:7", or an empty string if the key does not exist.
 inline std::string Get(const std::string& key) {
   const char* const value = cmapsim_get(key.c_str());
   return value == nullptr ? std::string() : value;
 }
-// The value as a number, a std::string or, if it is binary, a std::vector<uint8_t>. The test fails
-// and ends if the key is missing or has another type.
+// Returns the value as a number, a std::string or, for a binary value, a std::vector<uint8_t>. The
+// test fails and ends if the key is missing or has a different type.
 template <typename T>
 T Get(const std::string& key) {
   return internal::GetAs(key.c_str(), static_cast<const T*>(nullptr));
 }
 
-// A key of corosync.conf with its new value, which is given as for Set.
+// A key in corosync.conf and its new value, in any form that Set accepts.
 struct Setting {
   Setting(std::string name, std::string text) : key(std::move(name)), value(std::move(text)) {}
   template <typename Number, typename = std::enable_if_t<std::is_arithmetic<Number>::value>>
@@ -126,7 +126,8 @@ struct Setting {
   std::string key;
   std::string value;
 };
-// Reload({{"totem.token", uint32_t{5000}}}, /*removed=*/{"nodelist.node.1."})
+// Edits and reloads corosync.conf:
+//   Reload({{"totem.token", uint32_t{5000}}}, /*removed=*/{"nodelist.node.1."})
 // Either argument may also be a container, such as a std::vector.
 template <typename Settings = std::initializer_list<Setting>,
           typename Keys = std::initializer_list<std::string>>
@@ -157,10 +158,9 @@ inline void AllowUnreachedFaults() { cmapsim_allow_unreached_faults(); }
 
 inline std::chrono::nanoseconds Now() { return std::chrono::nanoseconds(cmapsim_now()); }
 inline void Advance(std::chrono::nanoseconds duration) { cmapsim_advance(duration.count()); }
-// An exception that leaves the function ends the body, as if the body had thrown it.
+// If the function throws, the test ends as if the test body had thrown the exception.
 inline void After(std::chrono::nanoseconds delay, std::function<void()> function) {
-  // The function frees itself after its call. If it is never called, it ends with the test's
-  // process.
+  // The copy of the function is freed after the call, or when the test's process exits.
   const auto call = [](void* context) {
     const std::unique_ptr<std::function<void()>> mine(static_cast<std::function<void()>*>(context));
     if (!internal::Returns(*mine)) cmapsim_end();

@@ -26,7 +26,8 @@ off_t SizeOf(int fd) {
 void* MapReports() {
   void* const memory = mmap(nullptr, kReportsSize, PROT_READ | PROT_WRITE,
                             MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (memory == MAP_FAILED) RefuseTests(SystemError("no memory for its reports").value());
+  if (memory == MAP_FAILED)
+    RefuseTests(SystemError("cannot allocate memory for failure reports").value());
   return memory;
 }
 
@@ -49,7 +50,7 @@ void SharedReports::CopyTo(BodyEnd& end) const {
 }
 
 CapturedStream::CapturedStream() : fd_(memfd_create("cmapsim-output", MFD_CLOEXEC)) {
-  if (fd_ < 0) RefuseTests(SystemError("no memory for its output").value());
+  if (fd_ < 0) RefuseTests(SystemError("cannot allocate memory for the test's output").value());
 }
 
 CapturedStream::~CapturedStream() { close(fd_); }

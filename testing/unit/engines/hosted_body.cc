@@ -46,9 +46,10 @@ std::string WhyOnlyWorlds() {
   const std::string engine = named == nullptr ? "" : named;
   if (engine == "world") return "CMAPSIM_ENGINE is set to world";
   if (!engine.empty())
-    RefuseTests("CMAPSIM_ENGINE=" + engine + ": unknown engine; expected world, or no value");
+    RefuseTests("CMAPSIM_ENGINE=" + engine +
+                ": unknown engine; set the variable to world, or unset it");
   if (std::getenv("CMAPSIM_NO_FORK") != nullptr) return "CMAPSIM_NO_FORK is set";
-  if (SetupFromEnvironment()) return "they use the real corosync";
+  if (SetupFromEnvironment()) return "the tests use the real corosync";
   if (HasThreadSanitizer()) return "the program is built with ThreadSanitizer";
   return {};
 }
@@ -58,7 +59,7 @@ ErrorOr<HostEngine*> MakeHostEngine() {
   const auto make = reinterpret_cast<HostEngine* (*)()>(dlsym(RTLD_DEFAULT, kHostEngineFunction));
   if (make == nullptr) return Error("the property was loaded after the program had started");
   HostEngine* const engine = make();
-  if (engine == nullptr) RefuseTests(SystemError("no memory for its trace").value());
+  if (engine == nullptr) RefuseTests(SystemError("cannot allocate memory for the trace").value());
   // Build the parser's tables now, or each case would build them again.
   static_cast<void>(
       ParsePlan("cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}]\n", ""));
@@ -165,7 +166,7 @@ void PreloadVirtualHost(char** argv) {
   const size_t end = at + own.size();
   const bool is_listed = libraries.compare(end, word.size(), word) == 0;
   if (is_listed && dlsym(RTLD_DEFAULT, kHostEngineFunction) == nullptr)
-    RefuseTests(path + " cannot be loaded; install cmapsim again");
+    RefuseTests(path + " cannot be loaded; reinstall cmapsim");
   // The programs that this one starts do not get the library.
   is_listed ? libraries.erase(end, word.size()) : libraries.insert(end, word);
   setenv("LD_PRELOAD", libraries.c_str(), 1);
@@ -180,7 +181,7 @@ ErrorOr<BodyEnd> RunHosted(void (*body)(void* context), void* context, std::stri
   HostEngine& engine = **made;
   const CapturedStream printed;
   const CapturedStream errors;
-  if (HasHighDescriptor()) return Error("the program has a descriptor above 63");
+  if (HasHighDescriptor()) return Error("the program has an open file descriptor above 63");
   SharedReports reports;
   engine.Clear();
   PrepareCoverage();

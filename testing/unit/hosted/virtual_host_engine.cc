@@ -162,7 +162,7 @@ class VirtualHostEngine final : public HostEngine {
 
 void VirtualHostEngine::Run(const std::function<void()>& client) {
   if (!WatchThisThread(ClientCode::kFuzzTarget))
-    ExitForWorld("a watch on its system calls, which takes Linux 5.11");
+    ExitForWorld("system call interception, which requires Linux 5.11");
   g_on_internal_error = &ExitWithInternalError;
   OnWatchedCallOfClient(&RequireExactCall);
   AllowDescriptor(STDIN_FILENO);  // libqb closes it if it cannot make its socket
@@ -198,7 +198,7 @@ void VirtualHostEngine::InheritRandomState() {
 
 ErrorOr<bool> VirtualHostEngine::BeginPlan(const Plan& plan) {
   if (host_.tasks().several() || Now() > kMicrosecond || host_.descriptors().open_count() > 0)
-    ExitForWorld("a plan after other work");
+    ExitForWorld("to load a plan after the start of the test");
   std::ranges::for_each(plan.faults, &RequireExactFault);
   plan_ = WithDefaults(plan);
   keys_ = cmap::FirstKeysOf(plan_);
