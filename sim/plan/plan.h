@@ -246,6 +246,7 @@ struct Plan {
   // given: then it is 0 for plans with steps of the client, and 1 µs for programs.
   std::optional<Nanos> clock_reading_ns;
   // The clock of a real service jumps over a library's long waits. Otherwise it stops during them.
+  // A plan with jumps runs with a separate daemon.
   bool clock_jumps = false;
   // The trace says what the library's calls change in the process (client/process_state.h).
   bool watch_process = false;

@@ -8,6 +8,8 @@
 // They also inject the faults `libcmap.call.*`. A call that libcmap makes of its own functions is
 // part of the outer one. Calls through pointers from dlsym(3), as Python makes them, come here too
 // (program_symbols.cc).
+//
+// For these faults, even a delay of 0 and an ignored signal count as injected.
 #include "sim/preload/program_calls.h"
 
 #include <corosync/cmap.h>

@@ -1,5 +1,8 @@
 // The steps of a client task that concern its process: fork, open_files and sleep. It also
 // watches what the library does to the process.
+//
+// Outside the virtual host, open_files needs a hard limit of 2,012 open files. Otherwise it returns
+// CS_ERR_NO_RESOURCES.
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/resource.h>

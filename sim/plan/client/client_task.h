@@ -7,6 +7,15 @@
 // ClientEnvironment differs. The virtual host may leave a blocked call by longjmp, and then Run
 // never returns. So all state belongs to the task object and not to the frames of Run, and Reset
 // gives it back.
+//
+// Details that docs/reference/plans.md and traces.md leave out:
+// - A successful call overwrites its slot. `set` with the value null passes length 1 and uint8.
+// - `join` returns CS_ERR_NOT_EXIST if the task has not started. Threads that the target creates
+//   are tasks too, numbered after those of the plan.
+// - A signal goes to a task that has not blocked it. SIGSTOP, SIGTSTP, SIGTTIN and SIGTTOU stop the
+//   client; if no SIGCONT follows, the run ends as a deadlock with the signal's name.
+// - After iter_next, get_value= appears for a connection's counter, and get_strlen= for a string
+//   that does not end at its last byte.
 #pragma once
 
 #include <array>

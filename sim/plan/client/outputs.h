@@ -10,6 +10,9 @@
 // A place is overwritten when it ends, which exposes a library that has kept a pointer to it.
 // Each place has guarded memory of its own. So calls of several tasks, and calls within callbacks,
 // do not share any. Outputs::Reset frees the places of calls that never returned.
+//
+// In a trace, an output is omitted if the call passed NULL for it, and a value whose type was not
+// returned is shown as `binary`. Overflowing a buffer of more than 0 bytes crashes.
 #pragma once
 
 #include <algorithm>

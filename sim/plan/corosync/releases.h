@@ -6,6 +6,10 @@
 // A plan names one with `corosync`. No other code asks for a version: it reads a member of the row.
 // For a new version, add an enumerator and a row; docs/development/testing.md says how to ask its
 // daemon.
+//
+// If a plan lists ordinary `keys`, the version affects only the statistics and the behaviour of a
+// reload. A simulated reload never sets config.reload_error_message, which a real daemon sets if
+// knet rejects a setting. The plan of a finding records the number that `installed` stood for.
 #pragma once
 
 #include <cstdint>

@@ -3,6 +3,15 @@
 //   root@east:~# corosync-cmapctl
 //   totem.cluster_name (str) = valley
 //   totem.version (u32) = 2
+//
+// A listing may contain either map, or both. A string is the rest of its line, including trailing
+// spaces. A statistic that the service counts continues from the listed value.
+// A continuation line of a multi-line string is an error, except in these ambiguous cases. A line
+// of the form KEY (TYPE) = VALUE is loaded as another key. These lines are silently skipped:
+// - an empty line, or one that begins with #;
+// - a line that ends in #, $ or %;
+// - a line that ends in > and has an @ but no <, such as me@east:~>;
+// - a line that contains corosync-cmapctl and does not end in >.
 #pragma once
 
 #include <string>

@@ -3,6 +3,9 @@
 //
 // Injected faults never reach Linux. A limit that the program or the command has lowered is
 // not the machine's, and neither is a request that no machine would grant.
+//
+// The call usually just fails instead if the program lowered the limit itself, or requests more
+// than 256 MiB or more than 1,024 descriptors.
 #pragma once
 
 #include <cstdint>

@@ -5,6 +5,17 @@
 //   const ErrorOr<BodyEnd> end = RunHosted(body, context, output);   // the error says why not
 //
 // The run has no effect outside of its process, so the caller can discard it and use a world.
+//
+// A case needs a world in these situations:
+// - It starts a process, writes a file, listens on a socket, sets a resource limit or a stack size,
+//   reads a descriptor of the test program, or reads data from /proc or /sys.
+// - It has a fault in an allocation or in another process, or host.signal without `call`.
+// - It makes 50,000 calls without waiting, or no call for five seconds.
+// - The program uses ThreadSanitizer, threads with -fsanitize=leak, the real corosync or
+//   CMAPSIM_NO_FORK, or Linux is older than 5.11.
+// The abandoned attempt prints nothing, and changes only memory that the test program mapped as
+// shared. The wall clock, rand, getrandom and std::random_device return the same values as in a
+// world.
 #pragma once
 
 #include <string>

@@ -9,8 +9,11 @@
 // serial number. With an uptime, the statistics of an idle ring are counted too (idle_ring.h). All
 // other statistics keep the values of a fresh daemon until Set changes them. Trackers are
 // told of a new value at the next Update; the owner calls it every kStatsPeriod (types.h) if
-// UpdateDue. For what was observed and what is missing see docs/corosync/observed.md ("Maps") and
-// docs/reference/plans.md ("The simulated service").
+// UpdateDue. For what was observed, see docs/corosync/observed.md ("Maps").
+//
+// The ring's counters advance only for programs, and for plans with a `clock`. With knet, each node
+// of the nodelist has link statistics: `reload` adds and removes the links, and `member` connects
+// and disconnects them. There are no stats.schedmiss. keys, and no connections to other services.
 #pragma once
 
 #include <cstdint>

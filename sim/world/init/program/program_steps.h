@@ -4,6 +4,9 @@
 //   ProgramSteps steps(plan, nodes, client, input);
 //   steps.BeginRun();   // what comes before the program
 //   steps.Run();        // until SIGTERM
+//
+// The program starts one second after a `reload` without `after` has finished, or after such a
+// `member` has joined.
 #pragma once
 
 #include <sys/types.h>

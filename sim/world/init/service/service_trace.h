@@ -4,6 +4,9 @@
 //   ServiceTrace trace(plan, input);         // `input`: the writing end of the program's standard
 //                                            // input, or -1
 //   server::PlannedService service({.plan = plan, .environment = &trace});
+//
+// For a real corosync, the line "| corosync" records that the daemon accepts, refuses, closes,
+// answers with an error, dies, starts, stops or continues.
 #pragma once
 
 #include <cstdint>

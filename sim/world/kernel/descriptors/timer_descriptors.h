@@ -3,6 +3,8 @@
 // A timer belongs to an open file, and not to a process: it goes on through dup, fork and exec, and
 // ends with its last descriptor. So each descriptor has a Timer, and those of one file are equal.
 // When it is due, the first of their processes that runs lets Linux's timer go off.
+//
+// A timer descriptor loses its setting if it is closed while it is in transit in a message.
 #pragma once
 
 #include <sys/socket.h>

@@ -2,6 +2,10 @@
 //
 //   NoteFileEvent(StatusOfDescriptor(fd), FileEvent::kWritten);
 //   MakeTimesVirtual(status);    // before a program gets it
+//
+// Access, modification and change times are virtual for the last 1,024 changed regular files,
+// directories and links. A read updates the access time as with relatime. Writes through a mapping
+// update no timestamp.
 #pragma once
 
 #include <sys/stat.h>

@@ -1,5 +1,7 @@
 // Lets Linux itself refuse each change of a file of the machine that a layer should have got. So a
 // mistake in the resolving of names, or a way around it, harms nothing.
+//
+// This needs Linux 5.19 or later.
 #pragma once
 
 namespace cmapsim {

@@ -7,6 +7,15 @@
 //
 // The functions take entries whose mount is a layer, and return 0 or -errno. If a change is allowed
 // but cannot be redirected, a note names the file.
+//
+// Rare differences from real files (docs/reference/world.md has the common ones):
+// - The first 4,096 copies keep their inode number, and descriptors that were already open see the
+//   new content. Later copies behave as if the file had been replaced by a rename.
+// - Processes do not follow a directory of the machine when it is renamed.
+// - In directories with more than 1,024 files or 8 MiB, inotify also reports the layer's own
+//   operations.
+// - A socket in the layer reports its absolute path, which can be wrong if it is longer than 80
+//   bytes.
 #pragma once
 
 #include <dirent.h>

@@ -1,4 +1,6 @@
 // Files in /proc with process numbers, or values that would not repeat. ps and pidof read them.
+//
+// They show a CPU time of 0, and count every accessible page as resident.
 #pragma once
 
 #include <string_view>

@@ -6,6 +6,9 @@
 // The first process and what it forks are the world's own, until they execute another program. They
 // reach every process. Programs reach those of their node. For them the first process is process 1,
 // and the other own ones are in no list.
+//
+// Process 1 adopts orphans. kill(2) of a protected process has no effect: it returns 0 for root,
+// and EPERM for other users. Under `run`, kill(-1) also skips corosync.
 #pragma once
 
 #include <string_view>
