@@ -28,7 +28,7 @@ def _command_in_runfiles(ctx):
 
 def _cmap_cluster_test_impl(ctx):
     if ctx.attr.shard_count > 0 and ctx.attr.mode == "run":
-        fail("shards split a search; expected mode = \"table\", \"sweep\" or \"fuzz\"")
+        fail("shards can only split a search; set mode = \"table\", \"sweep\" or \"fuzz\"")
     words = [ctx.executable._tool.short_path, ctx.executable._command.short_path]
     words.append("cluster" if ctx.attr.mode == "run" else ctx.attr.mode)
     runs = runs_of(ctx, fuzz_runs = 100)
@@ -68,15 +68,16 @@ def cmap_cluster_test(
         other = "",
         options = [],
         **kwargs):
-    """Takes a cluster through the steps of its plan, and fails if there is a finding.
+    """Runs a cluster plan as a test, which fails if there is a finding.
 
     Args:
-      name: of the test.
-      plan: a label of a cluster's plan (docs/clusters/guides/cluster.md). Its commands run in the test's runfiles:
-        name your programs in `data`.
-      mode: "run" (the plan as it is), "table" (the table of failures for its cluster; add "--strict"
-        to `options` to fail if a row is down), "sweep" (each failure at each phase) or "fuzz" (generated
-        failures after the plan's steps; `--runs_per_test=N` generates others in each run).
+      name: the name of the test.
+      plan: the label of a cluster plan (docs/clusters/guides/cluster.md). Its commands run in the
+        test's runfiles directory, so list your programs in `data`.
+      mode: "run" runs the plan as written. "table" makes the failure table for its cluster; add
+        "--strict" to `options` to fail if a row is down. "sweep" injects each fault at each phase.
+        "fuzz" adds generated faults after the plan's steps; with `--runs_per_test=N`, each test run
+        generates different ones.
       runs: the command's `--runs`. With "fuzz" it is the number of runs of all shards together, by
         default 100.
       shards: the number of shards into which a search is split.

@@ -111,11 +111,11 @@ std::string Indented(const Json& value, const std::string& indent = "") {
                      value.is_array() ? ']' : '}');
 }
 
-constexpr std::string_view kPage = R"(# Plans of clusters
+constexpr std::string_view kPage = R"(# Cluster plans
 
 <!-- `bazel run //docs:write_schemas` writes this page. -->
 
-These are the fields, steps and clauses of [`cmapsim cluster`](../guides/cluster.md).
+This page lists the plan fields, steps and clauses of [`cmapsim cluster`](../guides/cluster.md).
 A plan begins with `cmapsim: 1`, and has a [schema](../../schemas/cluster.schema.json).
 
 ## Fields
@@ -124,31 +124,38 @@ A plan begins with `cmapsim: 1`, and has a [schema](../../schemas/cluster.schema
 |---|---|
 {}
 Other pages explain [settings](clusters.md#settings), [files](../guides/cluster.md#files), [resources](../guides/pacemaker.md#a-plan) and [sbd](pacemaker.md#sbd).
-A `corosync.conf` has at most 1 MiB, and at most 16 levels of sections.
+A `corosync.conf` can be at most 1 MiB in size, with at most 16 levels of sections.
 
 ## Steps
 
 Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, which say [when it runs](clusters.md#when-a-step-runs).
-With `optional: true`, it is no error if the step [has no effect](clusters.md#what-has-no-effect).
+With `optional: true`, it is not an error if the step [has no effect](clusters.md#what-has-no-effect).
 
 | step | meaning |
 |---|---|
 {}
-NODES is a name, a list of names, or `all`; `on` is all by default, unless the row says otherwise.
-`and` selects the links between the two sets of nodes, `from` only the direction from the second set to the first, and `ring` a single ring, so that the cuts of other rings stay.
-`start` reconfigures only a node whose corosync is not running, and `reload` cannot remove a `node`.
-A `say` also gives its `size`, or the default, to the messages of an earlier one that are not sent yet.
-NAME is a group for `join` and `leave`, and otherwise a resource, a fence device, or the path of a disk.
-Its fault survives a reboot, except for a plain `fail` of a resource.
-OPERATION is one of its agent's, such as `start`, `stop`, `monitor`, `promote` or `reboot`.
-[CALLS](clusters.md#calls) and [SECTIONS](clusters.md#settings) have several forms.
+NODES is a name, a list of names, or `all`.
+`on` defaults to all nodes, unless the table says otherwise.
+The reference describes the syntax of [CALLS](clusters.md#calls) and [SECTIONS](clusters.md#settings).
+
+`and` selects the links between the step's nodes and a second set of nodes.
+`from` is similar, but affects only the traffic that comes from the second set.
+`ring` restricts the step to one ring, and leaves cuts on other rings in place.
+
+For `join` and `leave`, NAME is a CPG group.
+For the other steps, it is a resource, a fence device or the path of a disk.
+Faults in these survive a reboot, except for a resource crash from `fail`.
+OPERATION is an agent action, such as `start`, `stop`, `monitor`, `promote` or `reboot`.
+
+`start` changes a node's settings only if its corosync is not running.
+If an earlier `say` still has unsent messages, they get the size of the new `say`.
 
 ## Clauses
 
-"In the end" means after the cluster has had [time to recover](clusters.md#what-is-judged).
-That section also says when a clause does not apply.
+"At the end" means after the cluster has had [time to recover](clusters.md#what-is-judged).
+"On good links" means under the [conditions for timing](clusters.md#time).
 
-| clause | judged | promise |
+| clause | judged | requirement |
 |---|---|---|
 {})";
 
@@ -156,7 +163,7 @@ That section also says when a clause does not apply.
 
 std::string ClusterSchema() {
   Json schema = Json::parse(R"({
-    "$schema": "http://json-schema.org/draft-07/schema#", "title": "A cluster's plan of cmapsim",
+    "$schema": "http://json-schema.org/draft-07/schema#", "title": "A cmapsim cluster plan",
     "oneOf": [{"required": ["nodes"]}, {"required": ["configuration"]}]})");
   schema.update(MapSchema("object", {{"cmapsim", R"({"const": 1})"}}, {"cmapsim"}));
   for (const auto& [name, of_field, help] : DescribedFields())
@@ -174,7 +181,7 @@ std::string ClusterPlansPage() {
   for (const StepRow& row : StepRows())
     steps += fmt::format("| {} | {} |\n", FormatUsage(row), row.help);
   for (const auto& [id, when, promise] : ClusterClauses()) {
-    constexpr const char* kWhen[] = {"always", "on good links", "in the end"};
+    constexpr const char* kWhen[] = {"always", "on good links", "at the end"};
     clauses += fmt::format("| `{}` | {} | {} |\n", id, kWhen[static_cast<size_t>(when)], promise);
   }
   return fmt::format(kPage, fields, steps, clauses);

@@ -152,9 +152,8 @@ TEST(ClusterPlans, WriteOutTheRoundsSinceTheLastMeasure) {
     const auto plan = ParseClusterPlan(head + steps, "p", {});
     return plan ? "" : plan.error();
   };
-  EXPECT_TRUE(
-      refusal("{after: 2s, cut: a}, {measure: b, rounds: 2}]").ends_with("expected `wait`"));
-  EXPECT_TRUE(refusal("{cut: a}, {measure: b, rounds: 1000}]").ends_with("at most 2000 in all"));
+  EXPECT_TRUE(refusal("{after: 2s, cut: a}, {measure: b, rounds: 2}]").ends_with("use `wait`"));
+  EXPECT_TRUE(refusal("{cut: a}, {measure: b, rounds: 1000}]").ends_with("the limit is 2000"));
 }
 
 TEST(ClusterPlans, HaveAtMost64Nodes) {
@@ -173,8 +172,9 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
   const std::pair<std::string, std::string> mistakes[] = {
       {"steps: [{kill: gama}]", R"(3:16: unknown node "gama"; did you mean "gamma"?)"},
       {"steps: [{after: 5s, heal: all}, {after: 3s, heal: all}]",
-       "3:41: this time is before the last step"},
-      {"steps: [{wait: 5s, heal: all}]\nuntil: 3s", "4:8: this time is before the last step"},
+       "3:41: this time is earlier than the previous step"},
+      {"steps: [{wait: 5s, heal: all}]\nuntil: 3s",
+       "4:8: this time is earlier than the previous step"},
       {"steps: [{kill: beta, for: 1s}]", "3:22: `kill` has no field `for`; expected `kill: NODES`"},
       {"steps: [{freez: beta, for: 1s}]", R"(did you mean "freeze"?)"},
       {"steps: [{freeze: beta, fro: 1s}]", R"(did you mean "for"?)"},
@@ -183,41 +183,43 @@ TEST(ClusterPlans, MistakesHaveTheirPlaceAndTheRightForm) {
       {"steps: [{kill: beta, wat: 1s}]", R"(did you mean "wait"?)"},
       {"steps: [{kill: beta, wail: 1s}]", R"(did you mean "wait"?)"},
       {"steps: [{kill: beta, fo: 1s}]", "3:22: `kill` has no field `fo`; expected `kill: NODES`"},
-      {"steps: [{freeze: beta}]", "3:9: `freeze` lacks the field `for`; expected `freeze: NODES`"},
-      {"steps:\n- heal:", "4:3: `heal` has nothing after `heal:`; expected `heal: NODES`"},
+      {"steps: [{freeze: beta}]", "3:9: `freeze` needs the field `for`; expected `freeze: NODES`"},
+      {"steps:\n- heal:", "4:3: `heal` needs a value after `heal:`; expected `heal: NODES`"},
       {"allow:\n- quorum.split\n- quorum.spilt", "5:3: "},
-      {"steps: [{at: 5s, kill: beta}]", "3:10: `at` belongs to `when`; a time is `after`"},
-      {"steps: [{kill: beta, stop: beta}]", "3:9: has kill, stop; expected a step for each"},
-      {"steps: [{cut: [beta, gamma]}]", "3:15: leaves no node on the other side"},
+      {"steps: [{at: 5s, kill: beta}]",
+       "3:10: `at` can only be used with `when`; to give a time, use `after`"},
+      {"steps: [{kill: beta, stop: beta}]", "3:9: this step has several actions (kill, stop)"},
+      {"steps: [{cut: [beta, gamma]}]", "3:15: this cut leaves no node on the other side"},
       {"steps: [{when: recover, cut: beta}]", R"(did you mean "recovery"?)"},
       {"steps: [{call: [cpg_finalize, cpg_jion g]}]", R"(3:31: unknown function "cpg_jion"; did)"},
       {"steps: [{call: cpg_join}]", "expected cpg_join GROUP"},
-      {"steps: [{call: votequorum_getinfo beta}]", R"("beta" is no NODEID; expected a number)"},
-      {"steps: [{call: cpg_finalize ->}]", "nothing follows ->"},
-      {"steps: [{join: cmapsim}]", "expected another group than that of `talk`"},
+      {"steps: [{call: votequorum_getinfo beta}]",
+       R"("beta" is not a valid NODEID; expected a number)"},
+      {"steps: [{call: cpg_finalize ->}]", "missing result after ->"},
+      {"steps: [{join: cmapsim}]", "because `talk` uses this group"},
       {"steps:\n- reload:\n    totem.token:", R"(a value for "token", or null to remove it)"},
       {"corosync:\n  totem.token:", R"(a value for "token")"},
-      {"loss: 0.5", "a share from 0% to 100%"},
+      {"loss: 0.5", "a percentage from 0% to 100%"},
       {"corosync: 'totem { token: 1 }'", "each on a line of its own"},
       {"allow: quorum.spilt", R"(did you mean "quorum.split"?)"},
       {"allow: quorum.split/unfencd", "3:8: unknown id"},
-      {"once: /tmp/a", "expected a file below /run"},
-      {"hosts: [h]\nsteps: [{stop: h}]", R"(4:16: "h" has no corosync)"},
+      {"once: /tmp/a", "is not below /run"},
+      {"hosts: [h]\nsteps: [{stop: h}]", R"(4:16: "h" is a host without corosync)"},
       {"corosync: |\n  # x\n  token: 9", "5:1: the setting \"token\" is outside any section"},
       {"corosync: {two_node: 1}", "expected something like `quorum.two_node: 1`"},
       {"keys: [{key: größe, value: 'uint8:1'}]", "3:14: corosync cannot hold a key"},
       {"keys: [{key: ab, value: 'uint8:1'}]", "3:14: corosync cannot hold a key"},
       {"files: {app.conf: x}", R"(3:9: "app.conf" is not a valid path on a node)"},
-      {"files: {/proc/version: x}", R"(3:9: "/proc/version" belongs to the kernel)"},
-      {"files: {/etc/corosync/corosync.conf: x}", "3:9: cmapsim writes this file"},
-      {"files: {/etc/app: {from: /missing}}", "3:26: /missing: is not a file"},
+      {"files: {/proc/version: x}", R"(3:9: "/proc/version" is in a kernel file system)"},
+      {"files: {/etc/corosync/corosync.conf: x}", "3:9: cmapsim generates this file"},
+      {"files: {/etc/app: {from: /missing}}", "3:26: /missing: not a file"},
       {"files: {/a: {text: x, mode: 999}}",
        R"(3:29: "999" is out of place; expected an octal mode)"},
       {"files: {/etc/app: {mode: 600}}", "3:19: expected either `text` or `from`"},
       {"files: [/etc/app]", "3:8: a list is out of place; expected a map from paths"},
-      {"oracles: [{name: a, run: x}, {name: a, run: y}]", "3:37: another oracle has this name"},
-      {"programs: [x, y]\nsteps: [{kill_program: 3}]", "4:24: there is no such program"},
-      {"hosts: [beta]", R"(3:9: there is already a node "beta")"}};
+      {"oracles: [{name: a, run: x}, {name: a, run: y}]", "3:37: duplicate oracle name"},
+      {"programs: [x, y]\nsteps: [{kill_program: 3}]", "4:24: no such program"},
+      {"hosts: [beta]", R"(3:9: duplicate node name "beta")"}};
   for (const auto& [text, message] : mistakes) {
     const auto plan = ParseClusterPlan("cmapsim: 1\nnodes: [beta, gamma]\n" + text, "a.yaml", {});
     ASSERT_FALSE(plan) << text;

@@ -26,14 +26,14 @@ inline namespace cluster {
 namespace {
 
 constexpr size_t kLargestFile = 16 << 20;
-constexpr char kTooLarge[] = "is too large; expected at most 16 MiB";
+constexpr char kTooLarge[] = "is too large; the limit is 16 MiB";
 // The unpacked size of an archive is limited too, because even skipping a member decompresses it.
 constexpr int64_t kLargestArchive = int64_t{1} << 30;
 constexpr size_t kMostRead = 256 << 20;  // of all members that may be needed
 constexpr int64_t kMostMembers = 200'000;
-constexpr char kUnpackIt[] = "; expected its corosync.conf and its cib.xml as files of their own";
+constexpr char kUnpackIt[] = "; pass its corosync.conf and cib.xml as separate files";
 
-constexpr char kIsLink[] = "is a link, which is not followed";
+constexpr char kIsLink[] = "is a link, which cmapsim does not follow";
 
 // The names that `pcs config backup`, `crm report` and `sos report` give the files.
 struct MemberRow {
@@ -89,8 +89,9 @@ class MemberChoice {
     ErrorOr<std::string> text = read();
     read_ += text ? text->size() : 0;
     if (read_ > kMostRead)
-      return Error(std::string("has more than 256 MiB of corosync.conf, cib.xml and sbd") +
-                   kUnpackIt);
+      return Error(
+          std::string("contains more than 256 MiB of corosync.conf, cib.xml and sbd files") +
+          kUnpackIt);
     if (text && text->find_first_not_of(" \r\n") == text->npos) text = Error("is empty");
     if (text && !row->sign.empty()) {
       const ErrorOr<std::string> decoded = DecodeText(*text);
@@ -148,13 +149,13 @@ ErrorOr<ClusterFiles> ReadDirectory(const std::string& path) {
   if (error) return Error(error.message());
   if (!closed.empty() && !choice.files().contains(ClusterFileKind::kCib))
     choice.SaveIfBestOfItsKind(ClusterFileKind::kCib,
-                               {closed, Error("cannot be read, and may have the CIB")});
+                               {closed, Error("cannot be read, and may contain the CIB")});
   return choice.files();
 }
 
 std::string TextOfArchiveError(archive* reader) {
   const char* const why = archive_error_string(reader);
-  return std::string("cannot be unpacked: ") + (why != nullptr ? why : "it is damaged");
+  return std::string("cannot be unpacked: ") + (why != nullptr ? why : "the archive is damaged");
 }
 
 ErrorOr<std::string> ReadMember(archive* reader) {
@@ -260,11 +261,11 @@ std::string AdviceOnShownCib(std::string_view text) {
   while (!text.empty()) {
     const std::string_view line = TakeTo(text, "\n");
     if (line.starts_with("primitive ") || line.starts_with("property cib-bootstrap-options")) {
-      return "is the text of `crm configure show`; expected XML, as from `crm configure show xml` "
-             "or `cibadmin -Q`";
+      return "is the output of `crm configure show`, not XML; use the output of "
+             "`crm configure show xml` or `cibadmin -Q`";
     }
     if (line.starts_with("Cluster Name:") || line.starts_with("Pacemaker Nodes:"))
-      return "is the text of `pcs config`; expected XML, as from `pcs cluster cib`";
+      return "is the output of `pcs config`, not XML; use the output of `pcs cluster cib`";
   }
   return {};
 }
@@ -299,7 +300,7 @@ ErrorOr<std::string> ReadPlainFile(const std::string& path) {
   std::error_code error;
   const uintmax_t size = std::filesystem::file_size(path, error);
   if (error == std::errc::not_supported)
-    return Error(path + ": is not a regular file; expected one that can be read again");
+    return Error(path + ": not a regular file; cmapsim must be able to read it more than once");
   if (error) return Error(path + ": " + error.message());
   if (size > kLargestFile) return Error(path + ": " + kTooLarge);
   return ReadWhole(path).map_error([&](const std::string& why) { return path + ": " + why; });
@@ -311,14 +312,13 @@ ErrorOr<std::string> ReadBytesOfKind(const std::string& path, ClusterFileKind ki
   if (!IsPacked(path)) return ReadPlainFile(path);
   auto files = ReadPacked(path);
   if (!files) return Error(files.error());
-  constexpr std::array kNames = {"corosync.conf", "CIB", "settings of sbd", "sbd.txt"};
+  constexpr std::array kNames = {"corosync.conf", "CIB", "sbd configuration", "sbd.txt"};
   if (!files->contains(kind))
-    return Error(path + ": has no " + kNames.at(static_cast<size_t>(kind)));
+    return Error(path + ": contains no " + kNames.at(static_cast<size_t>(kind)));
   ClusterFile& file = files->at(kind);
   if (file.text) return std::move(file.text);
-  return Error(path + ": " + QuotedMember(file.member) + " " + file.text.error() +
-               "; expected a readable " + kNames.at(static_cast<size_t>(kind)) +
-               " there, or as a file of its own");
+  return Error(path + ": " + QuotedMember(file.member) + " " + file.text.error() + "; pass the " +
+               kNames.at(static_cast<size_t>(kind)) + " as a separate file");
 }
 
 ErrorOr<std::string> TextOfBytes(const ErrorOr<std::string>& bytes, const std::string& name) {
@@ -347,8 +347,8 @@ bool NeedsConversion(std::string_view bytes) {
 
 std::string NoteOnConversion(const std::string& name) {
   return name +
-         ": corosync itself would refuse or misread this file as it is saved, so cmapsim uses a "
-         "converted copy; save it as UTF-8 without a byte order mark, and end its lines with LF";
+         ": corosync itself would reject or misread this file, so cmapsim uses a converted copy; "
+         "save it as UTF-8 with LF line endings and no byte order mark";
 }
 
 ErrorOr<std::string> ReadConfigurationWithNotes(const std::string& path,

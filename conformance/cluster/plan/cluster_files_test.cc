@@ -105,7 +105,7 @@ TEST(ClusterFiles, ArePackedIfLibarchiveKnowsTheirFormat) {
 TEST(ClusterFiles, TakeNoUnreadableCibForAMissingOne) {
   EXPECT_EQ(ChosenText({{"a/cib.xml", "\n"}}), "\"a/cib.xml\" is empty");
   EXPECT_EQ(ChosenText({{"a/cib.xml.gz", "x"}}), "\"a/cib.xml.gz\" is compressed");
-  EXPECT_EQ(ChosenText({{"a/other.xml", "x"}}), "has no CIB");
+  EXPECT_EQ(ChosenText({{"a/other.xml", "x"}}), "contains no CIB");
 }
 
 TEST(ClusterFiles, AreKnownWhateverTheirCommentsSay) {

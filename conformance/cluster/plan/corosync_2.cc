@@ -126,12 +126,12 @@ std::string NoteOnCorosync2(const std::string& text) {
   std::string note;
   if (AsCorosync3(text)) {
     note = fmt::format(
-        "is a file of corosync 2, and runs as its equivalent with knet{}; its times may differ a "
-        "little",
-        keys["totem.token"].empty() ? " and the old default of `token`" : "");
+        "is a corosync 2 configuration, so cmapsim runs an equivalent one with knet{}; the timing "
+        "may differ slightly",
+        keys["totem.token"].empty() ? " and the old default for `token`" : "");
     if (keys.contains("totem.interface.1.bindnetaddr") &&
         !HasSetting(file, {"ring1_addr", "memberaddr"}))
-      note += "; its second ring is left out, so add each node's ring1_addr";
+      note += "; the second ring is ignored unless you add a ring1_addr for each node";
     return note;
   }
   const bool lacks_names = !file.Nodes().empty() && keys[KeyOfNode(0, "name")].empty();
@@ -139,8 +139,9 @@ std::string NoteOnCorosync2(const std::string& text) {
                          (HasSetting(file, {"rrp_mode", "ringnumber", "bindnetaddr"}) ||
                           (lacks_names && keys["totem.transport"].starts_with("udp")));
   if (!looks_old || !keys["totem.token"].empty()) return note;
-  return "may be a file of corosync 2, but gets the `token` of corosync 3, which is 3000; if it "
-         "is, add `token: 1000` to its `totem`, or each row with a pause or a cut may be wrong";
+  return "may be a corosync 2 configuration, but runs with corosync 3's default `token` of 3000; "
+         "if it is for corosync 2, add `token: 1000` to its `totem` section, or the results for "
+         "pauses and cuts may be wrong";
 }
 
 }  // namespace cluster

@@ -18,8 +18,8 @@ inline namespace cluster {
 namespace {
 
 constexpr char kHealComesAtOnce[] =
-    " lasts no time, because the heal comes at once; `after` counts from the forming of the "
-    "cluster, and `wait` from the step before";
+    " is undone immediately by the `heal` step; `after` counts from when the cluster formed, so "
+    "use `wait` to count from the previous step";
 
 // Follows which links are cut, as sim/cluster/init/links.cc does.
 class CutFollower {
@@ -89,8 +89,8 @@ class CutFollower {
       // Healing only some links of a cut gets no note, because that is a way to select links.
       if (step.is_partition() && left < std::ssize(ways)) {
         notes_.try_emplace(earlier,
-                           "this cut lasts no time, because the next partition ends it at once; "
-                           "three partitions are `cut: [[a], [b], [c]]`");
+                           "this cut is replaced immediately by the next one; for three "
+                           "partitions, write `cut: [[a], [b], [c]]`");
       } else if (left == 0) {
         notes_.try_emplace(earlier, std::string("this cut") + kHealComesAtOnce);
       }
@@ -123,13 +123,15 @@ void AddNotesOnUnusedStartFields(const ClusterPlan& plan, std::vector<std::strin
   if (plan.boot != kUsualBoot && plan.sbd.empty() && plan.watchdog == 0 && !plan.has_commands() &&
       !plan.HasStep(Verb::kReset))
     notes.emplace_back(
-        "`boot` has no effect: nothing resets a node, and after `kill` it stays off");
+        "`boot` has no effect: nothing in the plan resets a node, and a node stays off after "
+        "`kill`");
 }
 
 void AddNotesOnUnusedCibFields(const ClusterPlan& plan, std::vector<std::string>& notes) {
   for (const PlannedResource& resource : plan.resources) {
     if (resource.host >= 0 && KeepsItsFenceAgent(resource))
-      notes.push_back("the `host` of " + resource.id + " has no effect: it keeps its agent");
+      notes.push_back("the `host` of " + resource.id +
+                      " has no effect: the device uses its real fence agent");
   }
   const auto has_attributes = [&](size_t i) { return !plan.nodes[i].attributes.empty(); };
   if (plan.Where(has_attributes) == 0 || plan.has_commands()) return;
@@ -179,7 +181,7 @@ std::vector<std::string> NotesOnOverridden(std::string_view given, std::string_v
     if (in_force[key] != value) AddListed(list, key + " to " + in_force[key]);
   }
   if (list.empty()) return {};
-  return {"some settings are not in force: cmapsim sets " + list};
+  return {"some settings are overridden: cmapsim sets " + list};
 }
 
 std::vector<std::string> NotesOnCuts(const ClusterPlan& plan, const PlanSource& source) {
@@ -204,10 +206,11 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
     };
     if (step.has(StepRow::kListsNodes)) {
       note(step.nodes & ~unlisted,
-           " is in the nodelist already; a node with `listed: false` begins outside it");
+           " is already in the nodelist; give it `listed: false` to leave it out at the start");
     }
     if (step.has(StepRow::kStartsDaemon) && step.nodes != plan.all()) {
-      note(step.nodes & unlisted, " is not in the nodelist, so it does not start; expected `add`");
+      note(step.nodes & unlisted,
+           " is not in the nodelist, so it does not start; use the `add` step");
     }
     const auto keys = ConfigurationFile(step.reloads() ? step.sections : "").Keys();
     for (int node = 0; node < std::popcount(plan.members()); ++node) {
@@ -216,8 +219,9 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
         const std::string key = "nodelist.node." + std::to_string(node) + name;
         if (!keys.contains(key) || !first.contains(key)) continue;
         note(keys.at(key) == first.at(key) ? 0 : Only(node),
-             " is replaced by this `node`, because corosync counts each nodelist from its first "
-             "node; expected the step `add`, for a node with `listed: false`");
+             " is overwritten by this `node` section, because corosync matches nodes by their "
+             "position in the nodelist; to add a node, declare it with `listed: false` and use the "
+             "`add` step");
         break;
       }
     }
@@ -232,12 +236,12 @@ std::vector<std::string> NotesOnFields(const ClusterPlan& plan, const PlanSource
   const NodeSet at_once = plan.starting();
   if (const NodeSet waiting = plan.first & ~at_once; waiting != 0) {
     notes.push_back("`first` has no effect on " + plan.NameOf(std::countr_zero(waiting)) +
-                    ": it waits for a step");
+                    ": that node is only started by a step");
   } else if (plan.first == at_once) {
-    notes.emplace_back("`first` has no effect: it names all nodes that start at once");
+    notes.emplace_back("`first` has no effect: it lists every node that starts with the cluster");
   }
   if (plan.size() == 1 && (plan.latency != kUsualLatency || plan.jitter != 0 || plan.loss != 0))
-    notes.emplace_back("`latency`, `jitter` and `loss` have no effect: one node has no link");
+    notes.emplace_back("`latency`, `jitter` and `loss` have no effect: a single node has no links");
   if (!gets_steps) AddNotesOnUnusedStartFields(plan, notes);
   AddNotesOnUnusedCibFields(plan, notes);
   for (std::string& note : notes) note.insert(0, source.file + ": ");
@@ -265,12 +269,13 @@ std::vector<std::string> NotesOnRun(const ClusterPlan& plan, const PlanSource& s
     const std::string place = source.Place(source.steps[step]);
     const std::string_view name = plan.steps[step].row().name();
     if (missed != nullptr) {
-      AddIfNew(fmt::format("{}the phase of `when` has not come, so this {} has run after a timeout",
-                           place, name),
-               notes);
+      AddIfNew(
+          fmt::format("{}the phase in `when` was not reached, so this {} step ran after a timeout",
+                      place, name),
+          notes);
     } else if (!HasEffectInOtherRound(plan, source, step, idle)) {
-      AddIfNew(fmt::format("{}{}this {} has no effect: {}", place,
-                           none->is_partial ? "a part of " : "", name, none->why),
+      AddIfNew(fmt::format("{}{}this {} step has no effect: {}", place,
+                           none->is_partial ? "part of " : "", name, none->why),
                notes);
     }
   }
@@ -298,7 +303,7 @@ std::set<int> LinesOfMissedSteps(const ClusterPlan& plan, const PlanSource& sour
 std::string ErrorOfMissedSteps(const std::set<int>& lines, const PlanSource& source) {
   if (lines.empty()) return {};
   return fmt::format(
-      "{}: a step never happened as planned, in line{} {}; correct it, or give it `optional: true`",
+      "{}: a step did not happen as planned (line{} {}); fix it, or mark it `optional: true`",
       source.file, lines.size() == 1 ? "" : "s", fmt::join(lines, ", "));
 }
 

@@ -1,7 +1,7 @@
 // Notes for the user on the parts of a cluster's plan that will not have the effect that was meant.
 //
-//   NotesOnCuts(plan, source)      // "a.yaml:7: this cut lasts no time, because ..."
-//   NotesOnRun(plan, source, trace)   // "a.yaml:8: this stop has no effect: corosync does not ..."
+//   NotesOnCuts(plan, source)      // "a.yaml:7: this cut is undone immediately by ..."
+//   NotesOnRun(plan, source, trace)   // "a.yaml:8: this stop step has no effect: corosync ..."
 #pragma once
 
 #include <functional>
@@ -35,7 +35,8 @@ inline namespace cluster {
 // Notes on fields that nothing uses. `gets_steps`: a search adds steps, or has others.
 [[nodiscard]] std::vector<std::string> NotesOnFields(const ClusterPlan& plan,
                                                      const PlanSource& source, bool gets_steps);
-// Notes on what had no effect in a run of the plan, or of one that begins with its steps.
+// Notes on what had no effect in a run of the plan, or of one that begins with its steps. A search
+// prints them for the user's steps. The failure table has notes only on fields, except for `once`.
 [[nodiscard]] std::vector<std::string> NotesOnRun(const ClusterPlan& plan, const PlanSource& source,
                                                   const ClusterTrace& trace);
 

@@ -38,25 +38,26 @@ std::string NotesOn(const std::string& text) {
 
 TEST(ClusterNotes, NameStepsThatMistakeTheNodelist) {
   EXPECT_EQ(NotesOn("steps:\n- remove: b\n- start: all\n- add: b\n- start: b"), "");
-  EXPECT_EQ(NotesOn("steps:\n- add: b"),
-            "p:4: b is in the nodelist already; a node with `listed: false` begins outside it\n");
+  EXPECT_EQ(
+      NotesOn("steps:\n- add: b"),
+      "p:4: b is already in the nodelist; give it `listed: false` to leave it out at the start\n");
   EXPECT_EQ(NotesOn("steps:\n- remove: b\n- start: [a, b]"),
-            "p:5: b is not in the nodelist, so it does not start; expected `add`\n");
+            "p:5: b is not in the nodelist, so it does not start; use the `add` step\n");
 }
 
 TEST(ClusterNotes, NameSettingsThatAreOverridden) {
   const std::string given = "logging {\nto_syslog: yes\nto_stderr: yes\n}\n";
   EXPECT_EQ(NotesOnOverridden(given, given + "logging {\nto_stderr: yes\n}\n"), Lines());
   EXPECT_EQ(NotesOnOverridden(given, given + ContainmentSections("/a")),
-            Lines{"some settings are not in force: cmapsim sets logging.to_syslog to no"});
+            Lines{"some settings are overridden: cmapsim sets logging.to_syslog to no"});
 }
 
 TEST(ClusterNotes, NameAReloadThatReplacesANode) {
   const auto reload = [](const std::string& node) {
     return NotesOn("steps:\n- reload: {nodelist: {node: {" + node + "}}}");
   };
-  EXPECT_TRUE(reload("name: new, nodeid: 9").starts_with("p:4: a is replaced by this `node`"));
-  EXPECT_NE(reload("ring0_addr: 10.0.0.9").find("the step `add`"), std::string::npos);
+  EXPECT_TRUE(reload("name: new, nodeid: 9").starts_with("p:4: a is overwritten by this `node`"));
+  EXPECT_NE(reload("ring0_addr: 10.0.0.9").find("the `add` step"), std::string::npos);
   EXPECT_NE(reload("nodeid: 9"), "");
   EXPECT_EQ(reload("nodeid: 1, ring0_addr: 10.0.0.1, quorum_votes: 2"), "");
   EXPECT_EQ(reload("ring0_addr: 10.0.0.1, ring1_addr: 10.0.1.1"), "");
@@ -112,9 +113,9 @@ TEST(ClusterCuts, AListOfListsIsAPartition) {
 
 TEST(ClusterCuts, GetANoteIfTheyLastNoTime) {
   const std::pair<std::string, std::string> cases[] = {
-      {"{after: 2s, cut: a}, {after: 2s, heal: all}", "lasts no time, because the heal"},
-      {"{wait: 2s, cut: a}, {kill: b}, {after: 2s, heal: a}", "lasts no time, because the heal"},
-      {"{cut: a}, {cut: b}", "lasts no time, because the next partition"}};
+      {"{after: 2s, cut: a}, {after: 2s, heal: all}", "is undone immediately"},
+      {"{wait: 2s, cut: a}, {kill: b}, {after: 2s, heal: a}", "is undone immediately"},
+      {"{cut: a}, {cut: b}", "is replaced immediately"}};
   for (const auto& [steps, note] : cases) {
     const std::string notes = NotesOn("steps: [" + steps + "]");
     EXPECT_TRUE(notes.starts_with("p:3: this cut " + note)) << steps << "\n" << notes;
@@ -128,8 +129,8 @@ TEST(ClusterCuts, GetANoteIfTheyLastNoTime) {
 }
 
 TEST(ClusterNotes, NameOtherFaultsOfLinksThatLastNoTime) {
-  EXPECT_TRUE(NotesOn("steps: [{loss: 5%}, {heal: all}]").starts_with("p:3: this loss lasts no"));
-  EXPECT_TRUE(NotesOn("steps: [{down: a}, {heal: a}]").starts_with("p:3: this down lasts no"));
+  EXPECT_TRUE(NotesOn("steps: [{loss: 5%}, {heal: all}]").starts_with("p:3: this loss is undone"));
+  EXPECT_TRUE(NotesOn("steps: [{down: a}, {heal: a}]").starts_with("p:3: this down is undone"));
   EXPECT_EQ(NotesOn("steps: [{loss: 5%}, {heal: a}]"), "");
   EXPECT_EQ(NotesOn("steps: [{down: a}, {heal: b}]"), "");
   EXPECT_EQ(NotesOn("steps: [{loss: 5%}, {wait: 1s, heal: all}]"), "");
@@ -137,7 +138,7 @@ TEST(ClusterNotes, NameOtherFaultsOfLinksThatLastNoTime) {
 
 TEST(ClusterNotes, NameFieldsThatNothingUses) {
   EXPECT_EQ(NotesOn("first: all"),
-            "p: `first` has no effect: it names all nodes that start at once\n");
+            "p: `first` has no effect: it lists every node that starts with the cluster\n");
   EXPECT_TRUE(NotesOn("boot: 5s\nsteps: [{kill: a}]").starts_with("p: `boot` has no effect"));
   EXPECT_EQ(NotesOn("hosts: [{name: h, later: true, programs: x}]"),
             "p: the fields of h have no effect: no step starts it\n");
@@ -165,7 +166,7 @@ TEST(ClusterNotes, NameTheUsersStepsThatARunShowsToBeIdle) {
     for (const int step : steps) trace.events.push_back({{}, ev::NoEffect{step, false, "why"}});
     return NotesOnRun(plan, source, trace);
   };
-  EXPECT_EQ(notes({0, 3}), Lines{"p:4: this heal has no effect: why"});
+  EXPECT_EQ(notes({0, 3}), Lines{"p:4: this heal step has no effect: why"});
   EXPECT_EQ(notes({0}), Lines()) << "it acts in the second round";
   EXPECT_EQ(notes({6}), Lines()) << "a search has added it";
 }

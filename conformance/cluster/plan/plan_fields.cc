@@ -18,7 +18,7 @@ int ReadChoice(const YamlNode& node, std::string_view what,
 std::string ReadText(const YamlNode& node, std::string_view what) {
   const std::string_view text = ReadScalar(node, what);
   if (text.empty() || text.size() > kLongestText || text.find('\0') != text.npos) {
-    FailExpected(node, std::string(what) + " of 1 to 65536 bytes, none of them zero");
+    FailExpected(node, std::string(what) + " (1 to 65536 bytes, without NUL characters)");
   }
   return std::string(text);
 }
@@ -39,7 +39,7 @@ Nanos ReadTime(const YamlNode& node) {
 
 NodeSet ReadNodeSet(const ClusterPlan& plan, const YamlNode& node, NodeSet among) {
   if (node.kind == YamlNode::Kind::kList) {
-    if (node.children.empty()) Fail(node, "names no node; expected at least one");
+    if (node.children.empty()) Fail(node, "empty list; expected at least one node");
     NodeSet set = 0;
     for (const YamlNode& child : node.children) set |= ReadNodeSet(plan, child, among);
     return set;
@@ -49,17 +49,20 @@ NodeSet ReadNodeSet(const ClusterPlan& plan, const YamlNode& node, NodeSet among
   std::vector<std::string_view> names;
   for (const PlannedNode& planned : plan.nodes) names.push_back(planned.name);
   const int index = ReadChoice(node, "node", names);
-  if (!Has(among, index)) Fail(node, Quoted(word) + " has no corosync; expected a node with one");
+  if (!Has(among, index))
+    Fail(node, Quoted(word) + " is a host without corosync; expected a cluster node");
   return Only(index);
 }
 
 void CheckPath(const YamlNode& node, const std::string& path) {
   const std::string normal = std::filesystem::path(path).lexically_normal();
   if (!path.starts_with('/') || normal == "/")
-    Fail(node, Quoted(path) + " is not a valid path on a node; expected one such as /etc/app.conf");
+    Fail(node,
+         Quoted(path) +
+             " is not a valid path on a node; expected an absolute path such as /etc/app.conf");
   for (const std::string_view top : {"/proc/", "/sys/"}) {
     if ((normal + "/").starts_with(top))
-      Fail(node, Quoted(path) + " belongs to the kernel; expected a path on a disk");
+      Fail(node, Quoted(path) + " is in a kernel file system; use a path outside /proc and /sys");
   }
 }
 

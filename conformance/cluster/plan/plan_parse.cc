@@ -44,13 +44,14 @@ class ClusterReader {
 #define OWN PLAIN
 #include "conformance/cluster/plan/plan_fields.inc"
     };
-    const FieldMap map(root, kNames, "a cluster's plan");
+    const FieldMap map(root, kNames, "a cluster plan");
     static_cast<void>(ReadNumber<int>(map.Needed("cmapsim"), 1, 1));
     if ((map["nodes"] == nullptr) == (map["configuration"] == nullptr)) {
       Fail(root, "expected either `nodes` or `configuration`");
     }
     if (map["rings"] != nullptr && map["nodes"] == nullptr)
-      Fail(*map["rings"], "the rings are those of `configuration`");
+      Fail(*map["rings"],
+           "`rings` cannot be used with `configuration`, which defines the rings itself");
     using units::Among, units::CheckOwnPath;
 #define PLAIN(name, unit, help) \
   if (map[#name] != nullptr) units::unit.Read(*map[#name], reading_, plan_.name);
@@ -84,13 +85,13 @@ class ClusterReader {
     const std::string& name = node.name;
     if (name.size() > 63 || name.find_first_not_of(kLetters) != name.npos || name == "all") {
       Fail(place, file + Quoted(name) +
-                      " cannot name a node; expected at most 63 letters, digits, dots and dashes, "
-                      "and not \"all\"");
+                      " is not a valid node name; expected at most 63 letters, digits, dots, "
+                      "dashes and underscores (\"all\" is reserved)");
     }
     if (std::ranges::find(plan_.nodes, name, &PlannedNode::name) != plan_.nodes.end()) {
-      Fail(place, file + "there is already a node " + Quoted(name));
+      Fail(place, file + "duplicate node name " + Quoted(name));
     }
-    if (plan_.size() == kMostPlannedNodes) Fail(place, "one node too many; expected at most 64");
+    if (plan_.size() == kMostPlannedNodes) Fail(place, "too many nodes and hosts; the limit is 64");
     plan_.nodes.push_back(std::move(node));
   }
 
@@ -130,13 +131,15 @@ class ClusterReader {
     }
     const std::vector<YamlNode>& names = ReadList(node, "a number, or a list of names");
     if (names.size() == 1 && ParseNumber<uint32_t>(names[0].text)) {
-      Fail(node, "is one node with the name " + names[0].text + "; expected `nodes: " +
-                     names[0].text + "` for so many nodes, or a list of names");
+      Fail(node, "this list defines a single node named " + names[0].text + "; write `nodes: " +
+                     names[0].text + "` for that number of nodes, or list their names");
     }
     for (const YamlNode& child : names) ReadNode(child, true);
     const auto waits = [](const PlannedNode& one) { return one.later || !one.listed; };
     if (std::ranges::all_of(plan_.nodes, waits)) {
-      Fail(node, "no node starts at once; expected one without `later` that is listed");
+      Fail(node,
+           "no node starts with the cluster; at least one must have neither `later: true` nor "
+           "`listed: false`");
     }
   }
 
@@ -178,12 +181,12 @@ class ClusterReader {
       // The name becomes part of an id. It begins with a letter, since unnamed oracles get numbers.
       if (named != nullptr && (WordForId(name) != name || name.size() > kLongestName ||
                                std::isalpha(static_cast<unsigned char>(name[0])) == 0)) {
-        FailExpected(
-            *named,
-            "a name such as one-leader: a letter, and then up to 79 letters, digits, -, _ or .");
+        FailExpected(*named,
+                     "a name such as one-leader (a letter followed by up to 79 letters, digits, "
+                     "dashes, underscores or dots)");
       }
       if (named != nullptr && std::ranges::count(plan_.oracles, name, &PlannedOracle::name) > 0)
-        Fail(*named, "another oracle has this name; expected one of its own");
+        Fail(*named, "duplicate oracle name");
       plan_.oracles.push_back({ReadText(map.Needed("run"), "a command"), name});
     }
   }
@@ -197,7 +200,8 @@ class ClusterReader {
       const std::string path = ReadText(node.children[i], "a path");
       CheckPath(node.children[i], path);
       if (path == "/etc/corosync/corosync.conf")
-        Fail(node.children[i], "cmapsim writes this file; expected `configuration` or `corosync`");
+        Fail(node.children[i],
+             "cmapsim generates this file; use the `configuration` or `corosync` field instead");
       const YamlNode& value = node.children[i + 1];
       const bool is_list = value.kind == YamlNode::Kind::kList;
       for (const YamlNode& one : is_list ? std::span(value.children) : std::span(&value, 1))
@@ -220,7 +224,8 @@ class ClusterReader {
     if (const YamlNode* from = map["from"]) {
       file.from = BesidePlan(source_.file, ReadText(*from, "the path of a file"));
       if (std::error_code error; !std::filesystem::is_regular_file(file.from, error))
-        Fail(*from, file.from + ": is not a file; expected its path from the plan's directory");
+        Fail(*from,
+             file.from + ": not a file; the path in `from` is relative to the plan's directory");
     }
     if (const YamlNode* mode = map["mode"]) file.mode = ReadMode(*mode);
     if (map["on"] == nullptr) return files.push_back(std::move(file));
@@ -235,9 +240,12 @@ class ClusterReader {
       if (FindStepRow(node.children[i].text) != nullptr) AddIfNew(node.children[i].text, given);
     }
     if (given.size() == 1) return *FindStepRow(given[0]);
-    if (given.size() > 1) Fail(node, "has " + JoinWords(given) + "; expected a step for each");
+    if (given.size() > 1)
+      Fail(node, "this step has several actions (" + JoinWords(given) +
+                     "); write a separate step for each");
     const FieldMap finds_misspelt_name(node, names, "a step");
-    Fail(node, "does nothing; expected one of " + JoinWords(names.first(StepRows().size())));
+    Fail(node,
+         "this step has no action; expected one of " + JoinWords(names.first(StepRows().size())));
   }
 
   // Reads the fields into the last step of the plan.
@@ -262,24 +270,25 @@ class ClusterReader {
   // Completes a step that changes links.
   void ReadEndsOfLinks(const YamlNode& value, const FieldMap& map, ClusterStep& step) const {
     if (map["from"] != nullptr && map["and"] != nullptr) {
-      Fail(map.Name("and"), "expected `from` for one direction, or `and` for both");
+      Fail(map.Name("and"),
+           "`from` and `and` cannot be combined; use `from` for one direction, or `and` for both");
     }
     step.one_way = map["from"] != nullptr;
     if (step.others != 0 && step.nodes == 0)
       Fail(*map[step.one_way ? "from" : "and"],
-           "is one end of the links; expected the other one in `on`");
+           "this names only one end of the links; name the other end with `on`");
     if (step.is_partition()) ReadParts(value, step);
     if (step.nodes != plan_.all() || step.others != 0 || !step.parts.empty()) return;
     if (step.is_partition() && step.ring < 0 && value.text != "all") {
       Fail(value,
-           "leaves no node on the other side; expected fewer nodes, a list of partitions such as "
-           "[[a], [b]], or all for every link");
+           "this cut leaves no node on the other side; name fewer nodes, list the partitions as in "
+           "[[a], [b]], or write `all` to cut every link");
     }
     step.nodes = 0;
   }
 
   void ReadStep(const YamlNode& node, std::span<const std::string_view> names) {
-    if (plan_.steps.size() == kMostSteps) Fail(node, "one step too many; expected at most 2000");
+    if (plan_.steps.size() == kMostSteps) Fail(node, "too many steps; the limit is 2000");
     const StepRow& row = ReadVerb(node, names);
     const auto refuse = [&](const YamlNode& place, std::string_view what, std::string_view name) {
       Fail(place,
@@ -296,17 +305,18 @@ class ClusterReader {
         if (FindWord(name, names) || !NearestWord(name, own))
           refuse(node.children[i], "has no field", name);
       } else if (name == row.name() && IsNull(value) && value.text.empty()) {
-        refuse(node.children[i], "has nothing after", name + ":");
+        refuse(node.children[i], "needs a value after", name + ":");
       }
     }
     const FieldMap map(node, own, "a step");
     for (const std::string name : {"at", "nth"}) {
       if (map[name] != nullptr && map["when"] == nullptr)
-        Fail(map.Name(name), "`" + name + "` belongs to `when`; a time is `after`");
+        Fail(map.Name(name),
+             "`" + name + "` can only be used with `when`; to give a time, use `after`");
     }
     for (const NamedField& field : row.fields) {
       if (field.is_needed && map[field.name] == nullptr)
-        refuse(node, "lacks the field", field.name);
+        refuse(node, "needs the field", field.name);
     }
     ClusterStep& step = plan_.steps.emplace_back(ClusterStep{row.verb});
     source_.steps.push_back(node.line);
@@ -315,11 +325,12 @@ class ClusterReader {
     ReadFields(map, row.fields);
     if (step.has(StepRow::kIsCommand) && step.nodes == 0) step.nodes = Only(0);
     if (step.has(StepRow::kNeedsTalk) && plan_.talk == ProbeTraffic::kNone)
-      Fail(*map[row.name()], "nobody is in the CPG group; expected `talk: little` or `talk: much`");
+      Fail(*map[row.name()],
+           "this step needs the CPG test processes; set `talk: little` or `talk: much`");
     const auto has_program = [&](int i) { return std::ssize(plan_.ProgramsOf(i)) >= step.program; };
     if (const NodeSet with = plan_.Where(has_program) & plan_.members();
         with == 0 || (step.program > 0 && (step.nodes & ~with) != 0))
-      Fail(*map[row.name()], "there is no such program; expected its place in `programs`, from 1");
+      Fail(*map[row.name()], "no such program; expected a position in `programs`, counting from 1");
     if (step.changes_links()) ReadEndsOfLinks(*map[row.name()], map, step);
     if (step.rounds > 1) WriteOutRounds(*map["rounds"]);
   }
@@ -332,10 +343,10 @@ class ClusterReader {
     while (first > 0 && steps[first - 1].verb != Verb::kMeasure) --first;
     const size_t end = first + (steps.size() - first) * rounds;
     if (end > kMostSteps)
-      Fail(place, "these rounds have too many steps; expected at most 2000 in all");
+      Fail(place, "`rounds` expands the plan to too many steps; the limit is 2000");
     for (size_t i = first; steps.size() < end; ++i) {
       if (steps[i].after != 0)
-        Fail(place, "a step of these rounds has `after`, which comes only once; expected `wait`");
+        Fail(place, "a step that `rounds` repeats cannot have `after`; use `wait`");
       steps.push_back(steps[i]);
       source_.steps.push_back(source_.steps[i]);
     }

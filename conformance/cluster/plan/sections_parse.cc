@@ -52,7 +52,8 @@ class SectionsReader {
   std::string Read(const YamlNode& node, std::vector<Setting>& settings) {
     Add(node, {});
     if (text_.empty() || text_.size() > kLongestText || text_.find('\0') != text_.npos) {
-      FailExpected(node, std::string(kSectionsForm) + ", of 1 to 65536 bytes, none of them zero");
+      FailExpected(node,
+                   std::string(kSectionsForm) + " (1 to 65536 bytes, without NUL characters)");
     }
     if (auto fits = ConfigurationFile::Check(text_); !fits) Fail(node, fits.error());
     for (Setting& setting : ConfigurationFile(text_).settings()) {
@@ -118,7 +119,7 @@ class SectionsReader {
     std::string value = node.text;
     for (const YamlNode& word : node.children) value += (value.empty() ? "" : " ") + word.text;
     if (value.find_first_of("{}\n") != value.npos) {
-      FailExpected(node, "a value of one line without braces, or a map of settings");
+      FailExpected(node, "a single-line value without braces, or a map of settings");
     }
     const auto settings = ConfigurationFile(InSections(path, name + ":\n")).settings();
     if (const auto truth = ParseTruth(value); truth && !settings.empty()) {
@@ -165,7 +166,7 @@ class SectionsReader {
         if (path.size() == outer.size()) FailBraces(node);
         path.pop_back();
       } else if (line.find_first_of("{}") != line.npos || kind == ConfigurationLine::kInvalid) {
-        FailAt(node, line, "has the line " + Quoted(line) + std::string(kExpectedLine));
+        FailAt(node, line, "invalid line " + Quoted(line) + std::string(kExpectedLine));
       } else if (IsDotted(path, name)) {
         dotted += InSections(
             WithDottedNameAppended(path, SectionOfSetting(name)),
@@ -190,7 +191,7 @@ class SectionsReader {
   }
 
   [[noreturn]] static void FailBraces(const YamlNode& node) {
-    Fail(node, "has braces that do not match; expected a `}` for each `{`");
+    Fail(node, "unbalanced braces; expected a `}` for each `{`");
   }
 
   std::string_view plan_;

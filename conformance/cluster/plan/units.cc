@@ -35,7 +35,7 @@ std::string ReadCalls(const YamlNode& node) {
 
 // "0.5%" as 5000 of a million.
 int64_t ReadShare(const YamlNode& node) {
-  constexpr std::string_view kForm = "a share from 0% to 100%, such as 0.5%";
+  constexpr std::string_view kForm = "a percentage from 0% to 100%, such as 0.5%";
   constexpr size_t kDigits = 4;
   std::string_view text = ReadScalar(node, kForm);
   if (text == "0") return 0;
@@ -50,7 +50,7 @@ int64_t ReadShare(const YamlNode& node) {
 }
 
 int64_t ReadRate(const YamlNode& node) {
-  constexpr std::string_view kForm = "bits a second, such as 500kbit or 10Mbit";
+  constexpr std::string_view kForm = "a rate in bits per second, such as 500kbit or 10Mbit";
   constexpr std::pair<std::string_view, int64_t> kUnits[] = {
       {"kbit", 1'000}, {"Mbit", 1'000'000}, {"mbit", 1'000'000}, {"Gbit", 1'000'000'000}};
   const std::string_view text = ReadScalar(node, kForm);
@@ -72,9 +72,10 @@ Nanos ReadJump(const YamlNode& node) {
 Nanos ReadInstant(const YamlNode& node, PlanReading& reading) {
   const Nanos instant = ReadTime(node);
   if (instant < reading.earliest) {
-    Fail(node, "this time is before the last step; expected the time since the cluster formed, " +
-                   FormatDuration(reading.earliest) +
-                   " or later; a step's `wait` counts from the step before");
+    Fail(node,
+         "this time is earlier than the previous step; it counts from when the cluster formed, so "
+         "it must be " +
+             FormatDuration(reading.earliest) + " or later (`wait` counts from the previous step)");
   }
   return reading.earliest = instant;
 }
@@ -135,7 +136,7 @@ namespace units {
 
 void CheckOwnPath(const YamlNode& node, const std::string& path) {
   if (path.starts_with("/run/") && path.size() > 5 && path[5] != '/') return;
-  Fail(node, Quoted(path) + " is not a node's own; expected a file below /run");
+  Fail(node, Quoted(path) + " is not below /run; expected a path such as /run/app.pid");
 }
 
 Unit<int64_t> Number(const std::string& form, int least, int most) {
@@ -271,7 +272,8 @@ Unit<std::vector<std::string>> Releases() {
       const YamlNode& place = node.children.empty() ? node : node.children[versions.size()];
       std::string_view version = text;
       if (TakeTo(version, " ") != "corosync" || !IsVersion(version))
-        Fail(place, Quoted(text) + " is no release; expected one such as corosync 3.1.7");
+        Fail(place,
+             Quoted(text) + " is not a valid release; expected a value such as corosync 3.1.7");
       versions.emplace_back(version);
     }
     return versions;

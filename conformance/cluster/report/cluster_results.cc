@@ -23,7 +23,7 @@ std::string LineOfSearch(const RecordedTarget& results) {
   std::string line = Count(counting, "finding");
   if (counting == 0) line = tally.findings.empty() ? "nothing found" : "nothing new found";
   line += " in " + Count(results.cases, "run") + (tally.is_real ? " in real time" : "");
-  if (expected > 0) line += ", beside " + Count(expected, "known defect");
+  if (expected > 0) line += "; " + Count(expected, "known defect") + " occurred";
   int64_t shared = 0;
   int64_t rare = 0;
   int64_t once = 0;
@@ -34,16 +34,17 @@ std::string LineOfSearch(const RecordedTarget& results) {
                                                 : once);
   }
   if (shared > 0) line += "; the reference also has " + Count(shared, "finding");
-  if (rare > 0) line += "; " + Count(rare, "rare finding") + " came too seldom to count";
-  if (once > 0) line += "; " + Count(once, "rare finding") + " did not come again";
-  if (tally.partial > 0) line += "; the end of " + Count(tally.partial, "run") + " is not judged";
-  if (tally.lacks_memory) line += "; the daemons' memory is not judged";
+  if (rare > 0) line += "; " + Count(rare, "rare finding") + " did not recur often enough to count";
+  if (once > 0) line += "; " + Count(once, "rare finding") + " could not be reproduced";
+  if (tally.partial > 0)
+    line += "; the final state of " + Count(tally.partial, "run") + " is not judged";
+  if (tally.lacks_memory) line += "; the daemons' memory use is not judged";
   if (!tally.skipped_plans.empty())
     line += fmt::format("; skipped: {}", fmt::join(tally.skipped_plans, ", "));
   if (tally.lacks_reference) {
-    line +=
-        tally.reference.empty() ? "; there is no reference" : "; the reference cannot run a plan";
-    line += ", so a finding counts if it repeats";
+    line += tally.reference.empty() ? "; there is no reference build"
+                                    : "; the reference build could not run one of the plans";
+    line += ", so a finding counts if it can be reproduced";
   }
   return line;
 }
@@ -52,15 +53,16 @@ std::string LineOfSearch(const RecordedTarget& results) {
 std::string VerdictOfRepeats(const ClusterFinding& finding) {
   const auto& [own, reference] = finding.repeats;
   if (finding.repeats.are_compared() && !finding.is_expected) {
-    return fmt::format("{}: broken in {} of {} variations, and in {} of {} on the reference",
+    return fmt::format("{}: reproduced in {} of {} variations, and in {} of {} on the reference",
                        finding.counts()        ? "new"
                        : reference.showing > 0 ? "also in the reference"
                                                : "rare",
                        own.showing, own.runs, reference.showing, reference.runs);
   }
   if (!finding.is_by_chance) return {};
-  return fmt::format("rare: it does not count, since none of {} with other delays shows it",
-                     Count(own.runs, "run"));
+  return fmt::format(
+      "rare: not counted, because {} with different network delays did not reproduce it",
+      Count(own.runs, "run"));
 }
 
 // Whether a row is not judged. A table is complete only with a verdict for each of its rows.
@@ -133,7 +135,7 @@ ClauseRuns RunsOfClause(const RecordedTarget& results, std::string_view clause) 
 std::string WhyNotComplete(const RecordedTarget& results) {
   const ClusterTally& tally = results.clusters;
   if (results.problem.empty() && results.cases == 0 && !tally.skipped_plans.empty())
-    return "each plan was skipped";
+    return "all plans were skipped";
   if (!results.problem.empty() || tally.skipped == 0) return results.problem;
   // In real time, one skipped run makes the search incomplete, because no other run repeats it.
   if (tally.is_real) return "in " + Count(tally.skipped, "run") + ", " + tally.omitted;
@@ -204,8 +206,8 @@ std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results) {
                                 SelectedId(clause, results.scope.clause_glob), runs.failing,
                                 Count(runs.judged, "run")));
     if (runs.judged < results.cases)
-      lines.back() +=
-          fmt::format("; not judged in {} more, as when {}", results.cases - runs.judged, runs.why);
+      lines.back() += fmt::format("; not judged in {} more, for example because {}",
+                                  results.cases - runs.judged, runs.why);
   }
   return lines;
 }
@@ -239,7 +241,7 @@ std::string FormatClusterFindings(const RecordedTarget& results, bool verbose) {
       text += "  " + verdict + "\n";
     for (const std::string& line : finding.report) text += "  > " + line + "\n";
     if (finding.path.empty()) {
-      text += "  its plan, which could not be written:\n" + finding.plan;
+      text += "  the plan could not be saved, so it is printed here:\n" + finding.plan;
       continue;
     }
     text += "  replay: " + finding.replay + "\n";

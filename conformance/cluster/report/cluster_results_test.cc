@@ -40,7 +40,7 @@ TEST(OutcomeOfClusters, KeepsTheVerdictOfTheShardThatBlamesTheBuild) {
   EXPECT_EQ(OutcomeOfClusters(results).line,
             "nothing new found in 0 runs; the reference also has 1 finding");
   EXPECT_NE(FormatClusterFindings(results).find(
-                "also in the reference: broken in 5 of 24 variations, and in 3 of 24"),
+                "also in the reference: reproduced in 5 of 24 variations, and in 3 of 24"),
             std::string::npos);
   finding.rank = 9;
   finding.repeats.on_build.showing = 24;
@@ -60,7 +60,7 @@ TEST(ClusterResults, SayWhatAWrittenPlanHasLeftUnjudged) {
   };
   EXPECT_EQ(after(NotJudgedReason::kInapplicable), "0 nothing found in 0 runs");
   EXPECT_EQ(after(NotJudgedReason::kPartial),
-            "0 nothing found in 0 runs; the daemons' memory is not judged");
+            "0 nothing found in 0 runs; the daemons' memory use is not judged");
   EXPECT_EQ(after(NotJudgedReason::kAsked),
             "2 nothing found in 0 runs; not complete: daemon.growth is not judged in cut.yaml: so");
 }

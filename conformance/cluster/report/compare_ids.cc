@@ -42,7 +42,7 @@ std::string ShareOf(const RecordedTarget& report, const std::string& id, const R
   for (const std::string& plan : WrittenPlansShowing(report, id)) text += ", in " + plan;
   if (more.runs == 0) return text;
   return text +
-         fmt::format("; its plan shows it in {} of {}", more.showing, Count(more.runs, "run"));
+         fmt::format("; its plan reproduces it in {} of {}", more.showing, Count(more.runs, "run"));
 }
 
 Change::Kind ChangeKindOfNewFinding(const ClusterFinding& finding, const RepeatedRuns& on_old,
@@ -163,7 +163,7 @@ std::string FormatBothCounts(const RecordedTarget& build, const RecordedTarget& 
                         name, own.showing, Count(own.runs, "run"), other.showing, other.runs,
                         own.Exceed(other)   ? "more often"
                         : other.Exceed(own) ? "less often"
-                                            : "chance may explain it",
+                                            : "no significant difference",
                         std::min(own.ChanceBeside(other), other.ChanceBeside(own)));
   };
   for (const auto& [clause, ids] : clauses) {
@@ -178,7 +178,8 @@ std::string FormatBothCounts(const RecordedTarget& build, const RecordedTarget& 
                        Count(build.cases, "run"), reference.cases);
   }
   if (differ) return text + "the builds differ\n";
-  return text + fmt::format("these runs show no difference, which needs p < {}\n", kSignificance);
+  return text + fmt::format("these runs show no significant difference (the threshold is p < {})\n",
+                            kSignificance);
 }
 
 void AddReferenceCounts(const RecordedTarget& reference, RecordedTarget& build) {

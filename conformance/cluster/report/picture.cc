@@ -66,9 +66,9 @@ path.finding { fill: var(--split); stroke: var(--ground); }
 constexpr std::string_view kKey =
     R"(<p class="key"><span><i class="quorate"></i>quorate</span> <span><i class="alone"></i>not quorate</span>
 <span><i class="split"></i>split brain, or a resource that is down or runs on too many nodes</span>
-<span><i class="off"></i>off</span> <span><i class="runs"></i>a resource runs</span>
-<span><i class="forming"></i>forms a membership</span> <span><i class="held"></i>frozen</span>
-<span><i class="got"></i>gets messages</span></p>
+<span><i class="off"></i>off</span> <span><i class="runs"></i>resource running</span>
+<span><i class="forming"></i>forming a membership</span> <span><i class="held"></i>frozen</span>
+<span><i class="got"></i>receiving messages</span></p>
 )";
 
 // In the units of the picture.
@@ -194,7 +194,7 @@ class Picture {
 
   void EndForming(int node, Nanos at) {
     const Nanos since = std::exchange(At(node).forming_since, -1);
-    if (since >= 0) above_ += Box("forming", since, at, Y(node) + kBand, 4, "forms a membership");
+    if (since >= 0) above_ += Box("forming", since, at, Y(node) + kBand, 4, "forming a membership");
   }
 
   void RenderBand(std::string_view look, Nanos from, Nanos to, double y, const std::string& text,
@@ -460,7 +460,8 @@ std::string FormatClusterPage(const std::vector<std::string>& remarks,
   for (const std::string& remark : remarks) page += "<p>" + Html(remark) + "</p>\n";
   for (const RunOnPage& run : runs) {
     page += "<h2>" + Html(run.title) + "</h2>\n";
-    if (run.trace.is_real()) page += "<p>This run was in real time, without the simulator.</p>\n";
+    if (run.trace.is_real())
+      page += "<p>This plan was run in real time, without the simulator.</p>\n";
     page += FormatRemarks(run.trace);
     if (const std::string away = FormatDowntimes(run.trace); !away.empty())
       page += "<p>" + Html(away) + "</p>\n";

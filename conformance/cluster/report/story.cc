@@ -15,9 +15,9 @@ inline namespace cluster {
 namespace {
 
 std::string EndText(int status) {
-  if (WIFSIGNALED(status)) return "corosync ends by " + SignalName(WTERMSIG(status));
-  if (WEXITSTATUS(status) == 0) return "corosync ends";
-  return fmt::format("corosync ends with status {}", WEXITSTATUS(status));
+  if (WIFSIGNALED(status)) return "corosync is killed by " + SignalName(WTERMSIG(status));
+  if (WEXITSTATUS(status) == 0) return "corosync exits";
+  return fmt::format("corosync exits with status {}", WEXITSTATUS(status));
 }
 
 std::string ProcessesText(const ClusterTrace& trace, std::span<const int64_t> processes) {
@@ -48,7 +48,7 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
       if (source == Source::kService && IsStatusTool(static_cast<Service>(index)) && !verbose)
         return {};
       if (source != Source::kService) return fmt::format("| exit status {}", status);
-      return fmt::format("{} ends with status {}", CommandOf(static_cast<Service>(index)).program,
+      return fmt::format("{} exits with status {}", CommandOf(static_cast<Service>(index)).program,
                          status);
     }
     case EventKind::kSize: {
@@ -57,7 +57,7 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
              (memory == 0 ? "" : fmt::format(", {} KiB of memory", memory >> 10));
     }
     case EventKind::kRefused:
-      return "corosync answers " + event.As<ev::Refused>().error;
+      return "corosync returns " + event.As<ev::Refused>().error;
     case EventKind::kFinding:
       return "! " + event.As<ev::Finding>().id + ": " + event.As<ev::Finding>().text;
     case EventKind::kReport:
@@ -72,10 +72,11 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     case EventKind::kSees: {
       const auto& sees = event.As<ev::Sees>();
       if (!verbose) return {};
-      return fmt::format("group {}, for {}:{}", sees.group, sees.process % kProcessesOfNode,
-                         ProcessesText(trace, std::span(sees.processes)
-                                                  .subspan(std::min(sees.left + sees.joined,
-                                                                    sees.processes.size()))));
+      return fmt::format(
+          "group {}, as seen by process {}:{}", sees.group, sees.process % kProcessesOfNode,
+          ProcessesText(trace,
+                        std::span(sees.processes)
+                            .subspan(std::min(sees.left + sees.joined, sees.processes.size()))));
     }
     default:
       return RemarkIn(event);
@@ -98,8 +99,8 @@ std::string ClusterStory::Finish(const ClusterTrace& trace) {
     return fmt::format("{} {} {}\n", FormatSeconds(at - *formed_), trace.NameOf(node), line);
   };
   std::string text = is_overdue ? fit_(
-                                      "pacemaker takes long to become idle; until then, times "
-                                      "count from the start of the nodes\n")
+                                      "pacemaker is slow to become idle; until it is idle, times "
+                                      "count from when the nodes started\n")
                                 : "";
   for (; told_ < trace.events.size(); ++told_) {
     const ClusterEvent& event = trace.events[told_];

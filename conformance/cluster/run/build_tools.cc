@@ -45,9 +45,9 @@ ErrorOr<void> CheckMemoryFootprint(const CorosyncBuild& build) {
       ReadFile(build.daemon).value_or("").find(" small-memory-footprint") == std::string::npos)
     return {};
   return Error("not judged: " + build.daemon +
-               " is built with --enable-small-memory-footprint, and this machine's libcpg may send "
-               "it longer messages than it can take; give --corosync the directory of the build, "
-               "with its libraries");
+               " is built with --enable-small-memory-footprint, and the installed libcpg may send "
+               "messages that are too long for it; pass the build directory to --corosync, so that "
+               "the build's own libraries are used");
 }
 
 std::string LineOfTools(const CorosyncBuild& build) {
@@ -63,10 +63,10 @@ std::string LineOfTools(const CorosyncBuild& build) {
     add(name, HasOwnLibrary(build, name));
   }
   if (own.empty())
-    return "tools and libraries: those of this machine; a build's own are used if --corosync names "
-           "its directory\n";
-  if (others.empty()) return "tools and libraries: those of the build\n";
-  return "tools and libraries of the build: " + own + "; of this machine: " + others + "\n";
+    return "tools and libraries: from this machine; to use a build's own, pass its directory to "
+           "--corosync\n";
+  if (others.empty()) return "tools and libraries: from the build\n";
+  return "tools and libraries from the build: " + own + "; from this machine: " + others + "\n";
 }
 
 }  // namespace cluster

@@ -119,7 +119,7 @@ std::unique_ptr<CheckpointStore::Lease> CheckpointStore::Reserve(std::string_vie
 }
 
 std::string CheckpointStore::WhyRejected() const {
-  if (table_ == nullptr) return "there is no memory file for it";
+  if (table_ == nullptr) return "the shared memory for checkpoints could not be created";
   const Table::Guard guard(*this);
   return table_->why_rejected.data();
 }

@@ -68,8 +68,8 @@ ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) 
   for (PlannedFile& file : files) {
     if (IsMachinesToChange(spec, file.path)) {
       return Error("files: " + file.path +
-                   " is in /tmp, the working directory or one of --writable, which are the "
-                   "machine's; expected another path");
+                   " is in /tmp, the working directory or a --writable directory, so writing it "
+                   "would change this machine's files; use another path");
     }
     if (file.from.empty()) continue;
     auto content = ReadFile(file.from);
@@ -97,10 +97,10 @@ ErrorOr<CorosyncBuild> WithLibraries(CorosyncBuild build, const std::string& opt
       OutputOf({build.daemon}, {"LD_TRACE_LOADED_OBJECTS=1", "LD_LIBRARY_PATH=" + build.libraries});
   for (const std::string& directory : all) {
     if (loaded.value_or("").find("=> " + directory + "/") != std::string::npos) continue;
-    return Error(fmt::format(
-        "{}={}: {} loads no library from there; expected the directory of libknet.so.1 or "
-        "libqb.so.100, which libtool calls .libs",
-        option, directory, build.daemon));
+    return Error(
+        fmt::format("{}={}: {} loads no library from this directory; expected the directory that "
+                    "contains libknet.so.1 or libqb.so.100 (.libs in a libtool build)",
+                    option, directory, build.daemon));
   }
   return build;
 }
@@ -117,7 +117,8 @@ ErrorOr<std::multimap<size_t, ClusterEvent>> SimulatedEffects(const ClusterPlan&
   const auto run = RunCluster(plan, builds, {.source = source});
   if (!run) return Error(run.error());
   if (run->problem)
-    return Error("not judged: the simulated run has stopped: " + run->problem->line);
+    return Error("not judged: the simulation that precedes the real-time run stopped early: " +
+                 run->problem->line);
   // In real time a command may act earlier relative to the steps than it did in the simulation. So
   // each effect is entered for every step from the first command up to where it was simulated.
   const size_t first = has_programs ? 0 : static_cast<size_t>(run_step - plan.steps.begin()) + 1;
@@ -199,7 +200,7 @@ std::string UnmetNeed(const ClusterPlan& plan, const Builds& builds) {
 ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
                                const ClusterRunOptions& options) {
   if (const std::string need = UnmetNeed(plan, builds); !need.empty())
-    return Error("the plan needs " + need + ", and " + builds.first.daemon + " is older");
+    return Error("the plan needs " + need + ", but " + builds.first.daemon + " is older");
   const auto configuration = ConfigurationFor(plan, builds);
   if (!configuration) return Error(configuration.error());
   const auto corosync = SetupFor(plan, builds, *configuration);
@@ -272,7 +273,7 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
     const auto library = FindPreload(kCoverageLibrary);
     if (!library) return Error(library.error());
     spec.files.coverage = scenario.coverage_directory = coverage.emplace().directory();
-    if (spec.files.coverage.empty()) return SystemError("making a directory in /tmp");
+    if (spec.files.coverage.empty()) return SystemError("creating a directory in /tmp");
     scenario.coverage_library = *library;
   }
   auto loaded = LoadFiles(scenario.plan.files, spec);

@@ -250,7 +250,9 @@ class Searcher {
                        event.As<ev::Finding>().text;
     }
     if (finding.detail.empty()) {
-      finding.detail = "it did not show again; do the plan's commands depend on the machine?";
+      finding.detail =
+          "the finding did not recur when the plan was rerun; check whether the plan's commands "
+          "depend on the state of this machine";
       results_.problem = finding.id + " is flaky";
     }
     finding.replay = OwnCommand() + " cluster" + builds_.words + " " + AbsoluteWord(finding.path);

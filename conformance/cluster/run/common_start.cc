@@ -84,7 +84,7 @@ ErrorOr<RunResult> RunFromCommonStart(const CommonStart& start, const ClusterPla
   const EncodedScenario encoded = ScenarioForFirstProcess(scenario);
   if (start.store == nullptr || !CanHaveCheckpoints(spec)) {
     if (start.store != nullptr)
-      taken.obstacle = "it cannot hold --writable files, coverage or unsynced data";
+      taken.obstacle = "checkpoints do not support --writable, coverage builds or `unsynced: lost`";
     return RunWorld(spec, std::cref(encoded), follows);
   }
   // The key includes the timing, because that is derived from the whole plan: a step after the

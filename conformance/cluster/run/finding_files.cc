@@ -113,7 +113,8 @@ std::string SaveUnjudgedRun(const std::string& path, const ClusterPlan& plan, co
   auto written = WriteFindingFile(
       path + ".yaml", AsYamlComment(title + "\nreplay: " + replay) + FormatGeneratedPlan(plan));
   if (written && !both.empty()) written = WriteRunFiles(path, both, title, replay);
-  return written ? "  replay: " + replay + "\n" : "  it is not saved: " + written.error() + "\n";
+  return written ? "  replay: " + replay + "\n"
+                 : "  the run could not be saved: " + written.error() + "\n";
 }
 
 std::string DebugPlaceOf(const ClusterTrace& trace, const ClusterEvent& finding) {

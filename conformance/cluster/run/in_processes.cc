@@ -103,7 +103,7 @@ ErrorOr<void> InProcesses(int64_t count, int jobs, const std::function<std::stri
     const auto job = std::ranges::find(running, pid, &Job::pid);
     if (pid <= 0 || job == running.end()) continue;
     job->pid = -1;
-    if (status != 0) return Error("the process of a run was killed, or had no memory");
+    if (status != 0) return Error("a worker process was killed or ran out of memory");
     done[job->number] = job->result->Read();
     for (; done.contains(taken); done.erase(taken++)) {
       if (!take(taken, done[taken])) return {};

@@ -76,9 +76,9 @@ ErrorOr<void> CheckRealAgents(const ClusterPlan& plan) {
                                      : "/usr/sbin/");
     if (IsFile(path) || std::ranges::count(plan.files, path, &PlannedFile::path) != 0) continue;
     return Error(
-        fmt::format("{} keeps its agent, but {} is missing; install the package {}, or give "
-                    "the agent in `files`",
-                    resource.id, path, kind == "stonith" ? "fence-agents" : "that has it"));
+        fmt::format("{} uses its real agent, but {} is missing; install the package {}, or add the "
+                    "agent to `files`",
+                    resource.id, path, kind == "stonith" ? "fence-agents" : "that provides it"));
   }
   return {};
 }
@@ -108,8 +108,8 @@ ErrorOr<void> CheckSchema(const std::string& text, const std::string& schema,
     place = std::max(place, number);
   }
   return Error(
-      fmt::format("{}:{}: does not fit the schema {} of this pacemaker: {}; expected a CIB "
-                  "that `crm_verify -x` accepts here",
+      fmt::format("{}:{}: the CIB does not match the installed pacemaker's schema {}: {}; check it "
+                  "with `crm_verify -x` on this machine",
                   file, place, schema, cause));
 }
 
@@ -143,7 +143,7 @@ std::string ExpectedValues(const XmlElement& parameter, const std::string& value
   const bool is_number =
       content != nullptr && IsListed(content->Get("type"), std::array{"time", "integer"});
   if (is_number && lower.find_first_of("0123456789") == lower.npos && !lower.ends_with("infinity"))
-    return "a number or a time";
+    return "a number or a duration";
   // Each version of pacemaker accepts this policy, though the newer ones do not list it.
   const bool is_old_policy = parameter.Get("name") == "no-quorum-policy" && lower == "suicide";
   const bool is_known = values.empty() || IsListed(lower, values) || is_old_policy;
@@ -219,7 +219,8 @@ std::vector<std::string> NotesOnProperties(const Cib& cib) {
     const std::string name = pair->Get("name");
     auto parameters = known.All("parameter", "name", name);
     if (parameters.empty()) parameters = known.All("parameter", "name", NewerNameOf(name));
-    const std::string place = fmt::format("{}:{}: this pacemaker ignores ", cib.file, pair->line);
+    const std::string place =
+        fmt::format("{}:{}: the installed pacemaker ignores ", cib.file, pair->line);
     if (parameters.empty()) {
       // Make no note on a name with underscores, because agents store their own values under such
       // names, unless it is a misspelling of a known property.
@@ -247,8 +248,8 @@ std::vector<std::string> NotesOnRewriting(const ClusterPlan& plan, const Cib& ci
   auto after = FirstTransition(ParseXml(rewritten, {}).value_or(XmlElement()), plan, cib.status);
   if (!before || !after)
     return {
-        "crm_simulate does not answer, so it is not checked that the stand-ins keep the CIB's "
-        "meaning"};
+        "crm_simulate failed, so cmapsim cannot check that pacemaker treats the stand-in agents "
+        "like the real ones"};
   constexpr size_t kMostNotes = 5;
   std::vector<std::string> notes;
   for (const PlannedResource& resource : plan.resources) {
@@ -259,8 +260,8 @@ std::vector<std::string> NotesOnRewriting(const ClusterPlan& plan, const Cib& ci
     };
     if ((*before)[resource.id] == (*after)[resource.id] || notes.size() == kMostNotes) continue;
     notes.push_back(
-        fmt::format("with the stand-ins, pacemaker treats {} otherwise, so its rows may be wrong: "
-                    "{} in place of {}",
+        fmt::format("pacemaker treats {} differently with the stand-in agents, so its results may "
+                    "be wrong: it schedules {} instead of {}",
                     resource.id, only_in(*after, *before), only_in(*before, *after)));
   }
   return notes;
@@ -335,7 +336,7 @@ std::vector<std::string> PacemakerPrograms(const ClusterPlan& plan) {
 ErrorOr<void> CheckPackages(const ClusterPlan& plan) {
   for (const Need& need : ProgramsNeededBy(plan)) {
     if (FindInPath(need.program, kSystemPath)) continue;
-    return Error(fmt::format("{} needs {}, which is not found; install the package {}", need.field,
+    return Error(fmt::format("{} needs {}, which was not found; install the package {}", need.field,
                              need.program, need.package));
   }
   return {};
@@ -356,11 +357,13 @@ ErrorOr<std::vector<std::string>> CheckPacemaker(const ClusterPlan& plan) {
     notes.insert(notes.end(), more.begin(), more.end());
   if (cib->needs_sbd && plan.sbd.empty() && !plan.refuses_sbd)
     notes.emplace_back(
-        "`programs` seem to start sbd, so cmapsim does not; if they do not, expected `sbd: true`");
+        "a command in `programs` seems to start sbd, so cmapsim does not start it; if that is "
+        "wrong, set `sbd: true`");
   if (const std::string own = cib->root.Get("validate-with");
       own.starts_with("pacemaker-") && own != schema) {
-    notes.push_back(
-        fmt::format("this pacemaker lacks the schema {}, and reads the CIB as {}", own, schema));
+    notes.push_back(fmt::format(
+        "the installed pacemaker does not have the schema {}, so it reads the CIB as {}", own,
+        schema));
   }
   return notes;
 }

@@ -74,7 +74,7 @@ ErrorOr<ClientCall> ParseCall(std::vector<std::string> words) {
   if (arrow != words.end()) {
     call.expected.assign(arrow + 1, words.end());
     if (call.expected.empty()) {
-      return Error(call.text() + ": nothing follows ->; expected an answer, such as CS_OK");
+      return Error(call.text() + ": missing result after ->; expected a result such as CS_OK");
     }
   }
   std::vector<std::string_view> names;
@@ -83,13 +83,14 @@ ErrorOr<ClientCall> ParseCall(std::vector<std::string> words) {
     if (names.back() != call.function) continue;
     const std::vector<std::string> kinds = SplitWords(form.substr(names.back().size()));
     if (kinds.size() != call.arguments.size()) {
-      return Error(Quoted(call.text()) + " has other arguments; expected " + std::string(form));
+      return Error(Quoted(call.text()) + " has the wrong number of arguments; expected " +
+                   std::string(form));
     }
     for (size_t i = 0; i < kinds.size(); ++i) {
       const std::string_view mistake = UnmetExpectationOfArgument(kinds[i], call.arguments[i]);
       if (mistake.empty()) continue;
-      return Error(call.function + ": " + Quoted(call.arguments[i]) + " is no " + kinds[i] +
-                   "; expected " + std::string(mistake));
+      return Error(call.function + ": " + Quoted(call.arguments[i]) + " is not a valid " +
+                   kinds[i] + "; expected " + std::string(mistake));
     }
     return call;
   }
@@ -106,7 +107,7 @@ std::vector<std::string> CallFunctions() {
 }
 
 std::string_view ExpectedOfGroupName(std::string_view name) {
-  if (name == "cmapsim") return "another group than that of `talk`";
+  if (name == "cmapsim") return "a different name, because `talk` uses this group";
   if (name.find_first_of(" \t\r\n") != name.npos) return "one word";
   return name.size() < 128 ? "" : "at most 127 bytes";
 }
@@ -135,7 +136,8 @@ ErrorOr<std::vector<ClientCall>> ParseCalls(std::string_view text) {
     if (!call) return Error(call.error());
     calls.push_back(std::move(*call));
   }
-  if (calls.empty()) return Error("calls nothing; expected something like quorum_getquorate");
+  if (calls.empty())
+    return Error("empty list of calls; expected a function such as quorum_getquorate");
   return calls;
 }
 

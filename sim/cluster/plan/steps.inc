@@ -11,76 +11,87 @@
 #define OF_PART ON MAY("operation", operation)
 
 STEP(Cut, "cut", kLinks, kJustifiesMembership | kCutsLinks, nodes, ENDS,
-     "Partitions these nodes from the others, and ends earlier cuts. `[[a, b], [c], [d]]` creates "
-     "these partitions; unnamed nodes form one more. With `and` or `from`, it only adds a cut of "
-     "those links.")
+     "Separates these nodes from the others, replacing any earlier cuts. `[[a, b], [c], [d]]` "
+     "creates several partitions, and the nodes that are not listed form one more. With `and` or "
+     "`from`, the step cuts only the selected links, and earlier cuts remain.")
 STEP(Heal, "heal", kLinks, kJustifiesMembership | kRestoresLinks, nodes, ENDS,
-     "Restores their links and interfaces.")
+     "Restores the links and network interfaces of these nodes.")
 STEP(Latency, "latency", kLinks, kIsFailure, duration, ON ENDS, "Sets the delay of each datagram.")
-STEP(Jitter, "jitter", kLinks, kIsFailure, duration, ON ENDS, "Sets the longest random delay.")
-STEP(Loss, "loss", kLinks, kIsFailure | kLosesShare, share_ppm, ON ENDS, "Sets the packet loss.")
+STEP(Jitter, "jitter", kLinks, kIsFailure, duration, ON ENDS,
+     "Sets the maximum random delay that is added to each datagram.")
+STEP(Loss, "loss", kLinks, kIsFailure | kLosesShare, share_ppm, ON ENDS,
+     "Sets the packet loss rate.")
 STEP(Mtu, "mtu", kLinks, kIsFailure, mtu_bytes, ON ENDS,
-     "Links silently drop larger packets. No packet exceeds 1500 bytes.")
+     "Makes the links silently drop packets above this size. No packet is ever larger than 1500 "
+     "bytes.")
 STEP(Rate, "rate", kLinks, kIsFailure, bits_per_second, ON ENDS,
-     "Limits the bandwidth, such as to `2Mbit`, and drops what would queue for over 200 ms.")
+     "Limits the bandwidth, for example to `2Mbit`. Packets that would be queued for over 200 ms "
+     "are dropped.")
 STEP(Down, "down", kInterface, kIsFailure, nodes, ,
-     "The interface loses its addresses, as with `ifdown`.")
+     "Takes the network interface down and removes its addresses, like `ifdown`.")
 STEP(Kill, "kill", kMachine, kIsFailure | kEndsSilently, nodes, MAY("unsynced", loses_unsynced),
-     "The power fails: all processes end without notifying any peer. With `unsynced: lost`, files "
-     "revert to their last sync.")
+     "Cuts the node's power, so that all its processes stop without notifying their peers. With "
+     "`unsynced: lost`, file data that was not synced is lost.")
 STEP(Stop, "stop", kDaemon, kIsFailure | kLeavesCleanly, nodes, ,
-     "corosync gets SIGTERM, and leaves the cluster. With `cib`, pacemaker, the plan's `programs`, "
-     "sbd and the quorum device end first, in this order.")
+     "Sends SIGTERM to corosync, which leaves the cluster cleanly. If the plan has a `cib`, the "
+     "step first stops pacemaker, the plan's `programs`, sbd and the quorum device, in that order.")
 STEP(KillCorosync, "kill_corosync", kDaemon, kIsFailure | kKillsDaemon, nodes, ,
-     "Only corosync gets SIGKILL. The node and its programs keep running.")
+     "Sends SIGKILL to corosync. The node and its other programs keep running.")
 STEP(KillProgram, "kill_program", kDaemon, kJustifiesFencing, program, ON,
-     "All processes of the Nth of the node's `programs` get SIGKILL; the common ones come first.")
+     "Sends SIGKILL to all processes of the Nth command in `programs`. The plan's common programs "
+     "are numbered before the node's own.")
 STEP(Start, "start", kMachine, kIsFailure | kStartsDaemon, nodes,
      MAY("corosync", sections) MAY("build", build),
-     "Starts corosync unless it is running, and what `kill_program` has killed. `corosync` and `build` "
-     "reconfigure the node first.")
+     "Starts corosync if it is not running, and restarts programs that `kill_program` killed. "
+     "`corosync` and `build` change the node's settings and build before it starts.")
 STEP(Freeze, "freeze", kMachine, kIsFailure | kSuspends, nodes, NEEDS("for", duration),
-     "Nothing runs on the node, but its clock advances.")
+     "Suspends the whole node. Its clock keeps running.")
 STEP(Pause, "pause", kDaemon, kIsFailure | kSuspends, nodes, NEEDS("for", duration),
-     "Only corosync is suspended.")
+     "Suspends only corosync.")
 STEP(Clock, "clock", kMachine, kJustifiesFencing, nodes, NEEDS("by", jump),
-     "The date jumps, such as by `-1h`. Waits in progress keep their length.")
+     "Shifts the node's wall clock, for example by `-1h`. Waits that are in progress are not "
+     "affected.")
 STEP(Reload, "reload", kDaemon, kReloadsSections, sections, ON,
-     "Adds the sections to `corosync.conf`, where the value `null` removes a setting or a section. The first running "
-     "node asks all to reload.")
+     "Adds the sections to `corosync.conf`, and then requests a cluster-wide reload on the first "
+     "running node. The value `null` removes a setting or a section.")
 STEP(Rejoin, "rejoin", kDaemon, kNeedsTalk, nodes, MAY("by", by_cpg_leave),
-     "The test process is killed, or leaves the CPG group, and a new one joins.")
+     "Replaces the CPG test process. The old process is killed or leaves the group, and a new one "
+     "joins.")
 STEP(Say, "say", kDaemon, kNeedsTalk, messages, ON MAY("size", message_bytes),
-     "The test process sends so many CPG messages, by default of many sizes.")
+     "Makes the test process send N CPG messages. Their sizes vary unless `size` is given.")
 STEP(Run, "run", kMachine, kIsCommand, command, ON MAY("prints", prints) MAY("status", status),
-     "Runs a shell command, by default on the first node. `prints` and `status` state the expected "
-     "result.")
+     "Runs a shell command, by default on the first node. `prints` is a text that the output must "
+     "contain, and `status` is the expected exit status.")
 STEP(Add, "add", kNodelist, kIsFailure | kListsNodes, nodes, ,
-     "Adds them to every nodelist, reloads the running nodes, and starts their corosync.")
+     "Adds these nodes to every nodelist, reloads the running nodes, and starts corosync on the "
+     "new ones.")
 STEP(Remove, "remove", kNodelist, kIsFailure, nodes, ,
-     "Stops their corosync, then removes them from every nodelist, and reloads the others.")
+     "Stops corosync on these nodes, removes them from every nodelist, and reloads the other "
+     "nodes.")
 STEP(Call, "call", kDaemon, kIsCommand, calls, ON,
-     "A new process calls functions of corosync's libraries, by default on the first node.")
-STEP(Reset, "reset", kMachine, kIsFailure, nodes, , "The power fails, and the node boots again.")
+     "Calls functions of corosync's libraries from a new process, by default on the first node.")
+STEP(Reset, "reset", kMachine, kIsFailure, nodes, , "Cuts the node's power, and boots it again.")
 STEP(Fail, "fail", kPart, kJustifiesFencing, part, OF_PART,
-     "A resource dies once, which the next monitor detects. A fence device, a disk, or the named "
-     "operation of a resource starts returning errors.")
+     "Crashes a resource once, which its next monitor operation detects. For a fence device, a "
+     "disk or a given `operation` of a resource, the step causes errors until `repair`.")
 STEP(Hang, "hang", kPart, kJustifiesFencing, part, OF_PART,
-     "The operations of a resource or a fence device, or the reads and writes of a disk, never end.")
+     "Makes the operations of a resource or fence device hang. For a disk, reads and writes hang.")
 STEP(Slow, "slow", kPart, kJustifiesFencing, part, OF_PART NEEDS("by", duration),
-     "Operations, or reads and writes, take that much longer.")
-STEP(Repair, "repair", kPart, 0, part, OF_PART, "Operations, or reads and writes, work again.")
+     "Delays the operations of a resource or fence device, or the reads and writes of a disk.")
+STEP(Repair, "repair", kPart, 0, part, OF_PART, "Undoes `fail`, `hang` and `slow`.")
 STEP(Join, "join", kDaemon, kNeedsTalk | kChangesGroup, group, ON MAY("process", process),
-     "One of eight further test processes of the node joins this CPG group, on a connection of its "
-     "own. It sends a message at each change of the group.")
+     "Makes an additional test process join this CPG group. Each node has eight such processes, "
+     "with separate connections. A process sends a message whenever the group changes.")
 STEP(Leave, "leave", kDaemon, kNeedsTalk | kChangesGroup, group,
-     ON MAY("process", process) MAY("by", by_cpg_finalize), "It leaves this group, and stays in its others.")
+     ON MAY("process", process) MAY("by", by_cpg_finalize),
+     "Makes a process from `join` leave this CPG group. The process stays in its other groups.")
 STEP(Measure, "measure", kDaemon, 0, nodes, MAY("rounds", rounds),
-     "Waits until the cluster has recovered, and records the size of their daemons for "
-     "`daemon.growth`. With `rounds`, this step and those since the last `measure` run N times.")
+     "Waits until the cluster has recovered, and records corosync's resource usage on these nodes "
+     "for `daemon.growth`. With `rounds`, all steps since the previous `measure` run N times, "
+     "including this one.")
 STEP(BadReload, "bad_reload", kDaemon, 0, sections, ,
-     "Waits until the cluster has recovered, and reloads with sections that corosync must refuse. "
-     "Then the files are as before, and `reload.keys` judges what has changed.")
+     "Waits until the cluster has recovered, and reloads with sections that corosync must reject. "
+     "The step then restores the files, and `reload.keys` checks what the reload changed.")
 
 #undef ON
 #undef ENDS

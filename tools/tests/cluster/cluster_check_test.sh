@@ -12,16 +12,16 @@ check=(check --cluster --findings="$work/found")
 test_case 'shipped plans'
 
 call 0 "${check[@]}" --cases=5 --shard=5/5 --clause=quorum.split
-in_order $'\nknown: quorum.split/last-man, in 1 run: When a partition moves, ' $'\n\nagain: ' 'there is no reference'
+in_order $'\nknown: quorum.split/last-man, in 1 run: When the network splits again ' $'\n\nagain: ' 'there is no reference build'
 call 0 "${check[@]}" --cases=5 --shard=5/5 --clause=quorum.split -v
 prints '  replay: '
 
 first=("${check[@]}" --cases=1 --clause=daemon.exit)
 call 0 "${first[@]}" --json="$work/old.json"
 call 1 "${first[@]}" --baseline="$work/old.json" --json="$work/new.json" "$wrong"
-prints 'the shipped plan ended-process-joins.yaml says: group.ghost/ended: a process ends'
-says 'before: in 0 of 1 run; its plan shows it in 0 of 8 runs'
-[[ $err != *'shows it in 8 of 8'* ]] || fail "$last" 'expected no repeats of a shipped plan' "$err"
+prints 'the shipped plan ended-process-joins.yaml says: group.ghost/ended: a process exits'
+says 'before: in 0 of 1 run; its plan reproduces it in 0 of 8 runs'
+[[ $err != *'reproduces it in 8 of 8'* ]] || fail "$last" 'expected no repeats of a shipped plan' "$err"
 grep -q 'heal: ' "$work"/found/*/daemon.exit*.yaml || fail "$last" 'expected the whole plan'
 call 0 compare "$work/new.json" "$work/old.json"
 prints '0 newly failing, 1 fixed'
@@ -88,7 +88,7 @@ chmod +x "$work/build/tools/corosync-cfgtool"
 pair 0 "steps: [{run: corosync-cfgtool -s, prints: 'own tool: -s'}, {run: corosync-quorumtool, prints: Quorate}]" \
   --corosync="$work/build"
 call 0 "${first[@]}" --corosync="$work/build"
-prints 'tools and libraries of the build: corosync-cfgtool; of this machine: corosync-cmapctl'
+prints 'tools and libraries from the build: corosync-cfgtool; from this machine: corosync-cmapctl'
 
 test_case 'generated configurations'
 
@@ -99,12 +99,12 @@ test_case 'one generated plan'
 
 generated=("${check[@]}" --cases=400 --shard=400/400 --clause=daemon.exit --shrink-runs=0 "$wrong")
 call 1 "${generated[@]}"
-prints 'new: broken in 24 of 24 variations, and in 0 of 24 on the reference'
+prints 'new: reproduced in 24 of 24 variations, and in 0 of 24 on the reference'
 call 0 "${generated[@]}" --reference="$work/exit"
-in_order 'also in the reference: broken in 24 of 24' 'replay: ' 'the reference also has 1 finding'
+in_order 'also in the reference: reproduced in 24 of 24' 'replay: ' 'the reference also has 1 finding'
 if is_long_part; then
   call 1 "${generated[@]}" --reference="${crash#*=}"
-  prints 'the reference cannot run a plan'
+  prints 'the reference build could not run one of the plans'
 fi
 # Only a variation moves the clock, so the plan itself shows no crash.
 cat >"$work/later" <<END
@@ -128,7 +128,7 @@ test_case 'the proof of a fix'
 pair 0 'until: 3s' --runs=8 --reference="$work/exit"
 in_order 'daemon.exit/status-3: in 0 of 8 runs, and in 8 of 8 on the reference: less often' 'the builds differ'
 pair 1 'until: 3s' --runs=2 --reference="$(command -v corosync)" "$wrong"
-in_order 'in 2 of 2 runs, and in 0 of 2' 'these runs show no difference'
+in_order 'in 2 of 2 runs, and in 0 of 2' 'these runs show no significant difference'
 pair 2 'until: 3s' --runs=2 --reference=/bin/false
 prints 'not complete: on the reference, '
 

@@ -77,7 +77,7 @@ cluster 0 'nodes: 2
 corosync: {totem.transport: udpu, logging.to_logfile: true, logging.to_syslog: true,
            logging.logfile: /var/log/of-this-test/corosync.log}
 steps: [{wait: 1s, run: test -s /var/log/of-this-test/corosync.log, on: all, status: 0}]'
-says 'not in force: cmapsim sets logging.to_syslog to no'
+says 'overridden: cmapsim sets logging.to_syslog to no'
 [[ ! -e /var/log/of-this-test ]] || fail "$last" "it has changed the machine's files"
 
 test_case "libqb's log thread loses its turn while it holds its spin lock"

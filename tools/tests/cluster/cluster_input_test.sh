@@ -22,9 +22,9 @@ steps:
   - {after: 5s, cut: a, and: a}'
 for line in 'a not quorate: a' 'b not quorate: b' 'c quorate: c'; do prints "$line"; done
 says 'plan.yaml:5: corosync does not know the setting totem.tokn; did you mean totem.token?'
-says 'plan.yaml:13: this cut has no effect'
+says 'plan.yaml:13: this cut step has no effect'
 cluster 2 'nodes: [3]'
-says "expected \`nodes: 3\`"
+says "write \`nodes: 3\`"
 for setting in 'token: 5s' 'crypto_cipher: rot13' 'token: 10' 'transport: pigeon'; do
   cluster 2 "nodes: 1
 corosync: |
@@ -118,7 +118,7 @@ repeats
 test_case 'builds of libknet and libqb'
 mkdir "$work/libraries"
 pair 2 '' --corosync-library-dir="$work/libraries"
-says 'loads no library from there'
+says 'loads no library from this directory'
 pair 2 '' --other-library-dir="$work/missing"
 says "--other-library-dir=$work/missing: No such file"
 cp /usr/lib/*/libknet.so.1 "$work/libraries"

@@ -29,7 +29,7 @@ steps:
   - {after: 5s, kill_corosync: a}
   - {start: a}
   - {after: 9s, run: corosync-quorumtool -s, prints: 'Nodes:            2'}"
-prints 'a corosync ends by SIGKILL'
+prints 'a corosync is killed by SIGKILL'
 # A program that outlives its corosync gets no second copy, and starts again when it has ended.
 for step in stop kill_corosync; do
   pair 0 "programs: 'echo start >>/run/starts; sleep 8'

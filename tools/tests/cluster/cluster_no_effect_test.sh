@@ -54,13 +54,13 @@ steps:
   - {stop: c} # corosync does not run on c
   - {pause: c, for: 1s} # corosync does not run on c
   - {kill_corosync: c} # corosync does not run on c
-  - {say: 1, on: [a, c]} # a part of this say
+  - {say: 1, on: [a, c]} # part of this say
   - {rejoin: c} # corosync does not run on c
   - {wait: 1s, start: all}
   - {wait: 3s, reload: {totem.cluster_name: other}} # cannot be changed at run-time
   - {wait: 1s, stop: b}
   - {stop: b} # stopping already on b
-  - {wait: 3s, when: commit, at: b, kill: b} # has not come
+  - {wait: 3s, when: commit, at: b, kill: b} # was not reached
   - {clock: b, by: 1h} # the power is off on b" --trace="$work/trace"
 has_its_notes
 says "no node has had the file /run/mistyped of \`once\`"
@@ -92,8 +92,8 @@ pair 0 $'generated: true\n'"$idle"
 pair 2 $'generated: true\n'"$idle" --strict
 says_last '--strict: '
 pair 2 "$idle" --junit="$work/junit.xml"
-says_last 'a step never happened as planned, in line 6'
-grep -q 'never happened' "$work/junit.xml" || fail "$last" 'has a green JUnit file'
+says_last 'a step did not happen as planned (line 6)'
+grep -q 'did not happen' "$work/junit.xml" || fail "$last" 'has a green JUnit file'
 pair 1 "$idle"$'\n  - {run: "false", status: 0}' --strict
 search=(--jobs=1 --findings="$work/findings")
 pair 2 "$idle" --runs=2 "${search[@]}"
@@ -111,7 +111,7 @@ says 'the CIB has no such primitive'
 pair 2 '' --clause=program.exit/sbd
 says 'cannot be judged: the plan does not start that program'
 pair 0 '' --clause=daemon.crash/SIGSEGV/mian --other=/usr/sbin/corosync
-says 'daemon.crash/SIGSEGV/mian has matched no finding'
+says 'daemon.crash/SIGSEGV/mian matched no finding'
 says "--other has no effect without \`build: other\`"
 pair 2 '' --jobs=3
 says '--jobs needs'

@@ -66,7 +66,7 @@ steps:
   - {wait: 200ms, heal: all}
   - {start: c}"
 real --trace="$work/trace"
-in_order '* cut: c' 'c not quorate: c' 'c corosync ends by SIGKILL' '* start: c' 'c quorate: a b c'
+in_order '* cut: c' 'c not quorate: c' 'c corosync is killed by SIGKILL' '* start: c' 'c quorate: a b c'
 says 'of real time'
 call 0 report "$work/trace" --output="$work/page.html"
 grep -q 'in real time' "$work/page.html" || fail 'the page does not say that the run was real'
@@ -133,7 +133,7 @@ says '"no-such-program" is not found'
 plan "nodes: 2
 steps: [{run: 'touch $work/has-run'}, {clock: node1, by: 1h}]"
 call 2 cluster --real-time "$work/plan.yaml"
-says "plan.yaml:5: \`clock\` cannot run with --real-time"
+says "plan.yaml:5: \`clock\` cannot be used with --real-time"
 plan 'nodes: 2
 steps: [{run: echo has run}]'
 call 2 cluster --real-time --each-failure "$work/plan.yaml"

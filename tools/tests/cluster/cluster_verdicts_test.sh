@@ -76,7 +76,7 @@ pair 0 'steps: [{cut: a, from: b}]'
 says_last 'the end is not judged: a link works in one direction only'
 call 2 cluster "$work/plan.yaml" --clause='members.*'
 call 0 cluster "$work/plan.yaml" --runs=2
-says_last 'the end of 2 runs is not judged'
+says_last 'the final state of 2 runs is not judged'
 says 'a link works in one direction only'
 pair 2 $'oracles: "true"\nsteps: [{cut: a, from: b}]'
 says_last 'what the oracles say is not judged'
@@ -107,7 +107,7 @@ says_last 'could not create a link: knet_link_set_config failed'
 says 'Protocol not available'
 pair 0 'steps: [{kill: b}, {down: b}, {start: b}, {wait: 3s, heal: all}, {start: b}]'
 pair 0 'steps: [{run: corosync-cfgtool -k 2}]'
-prints 'b corosync ends with status'
+prints 'b corosync exits with status'
 
 test_case 'searches'
 

@@ -76,7 +76,7 @@ TEST(PowerJudge, SaysThatChangedVotesMayExplainAReset) {
         .ResultOf("fencing.healthy");
   };
   EXPECT_EQ(after(CommandEffect::kSetsVotes),
-            "not judged from 2.0 s on: the plan has changed votes");
+            "not judged after 2.0 s: the plan has changed votes");
   EXPECT_EQ(after(CommandEffect::kWritesDisk), "broken");  // there is no sbd
 }
 

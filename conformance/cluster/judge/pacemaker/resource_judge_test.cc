@@ -158,14 +158,14 @@ TEST(ResourceJudge, HoldsAResourceToWhatThePlanSays) {
   ClusterWithVip busy = moved("runs_on: a");
   EXPECT_EQ(busy.AtRest("", Rest::kBusy), "");
   EXPECT_EQ(busy.ResultOf("resource.place"),
-            "not judged from 90.0 s on: the cluster does not settle");
+            "not judged after 90.0 s: the cluster does not settle");
 }
 
 TEST(ResourceJudge, SaysWhatAFenceLoopLeavesUnjudged) {
   ClusterWithVip loop(2);
   loop.AtRest("", Rest::kResetLoop);
   EXPECT_EQ(loop.ResultOf("resource.nowhere"),
-            "not judged from 90.0 s on: a node is reset again and again");
+            "not judged after 90.0 s: a node is reset again and again");
 }
 
 TEST(Pacemaker, IsNotBlamedForAPanic) {

@@ -21,11 +21,10 @@ int RankOfVerdict(Verdict verdict) {
 }
 
 std::string WordsOfResult(const ClauseResult& result) {
-  if (result.verdict == Verdict::kExpectedFail) return "broken, which is allowed";
+  if (result.verdict == Verdict::kExpectedFail) return "broken, but allowed";
   if (result.is_judged()) return result.verdict == Verdict::kPass ? "held" : "broken";
   const Nanos until = result.judged_until;
-  return "not judged" + (until > 0 ? " from " + FormatTenths(until) + " on" : "") + ": " +
-         result.why;
+  return "not judged" + (until > 0 ? " after " + FormatTenths(until) : "") + ": " + result.why;
 }
 
 }  // namespace
@@ -82,7 +81,7 @@ std::string FormatOmissions(const ClusterTrace& trace, const std::vector<ClauseR
   }
   if (std::ranges::count(results, Verdict::kNotReached, &ClauseResult::verdict) ==
       std::ssize(results))
-    AddListed(text, "no selected clause is judged: " + results.at(0).why, "; ");
+    AddListed(text, "none of the selected clauses was judged: " + results.at(0).why, "; ");
   return text;
 }
 

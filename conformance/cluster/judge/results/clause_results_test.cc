@@ -63,7 +63,7 @@ TEST(ClauseResults, DecideTheVerdictOfARun) {
   EXPECT_EQ(MadeUpCluster(3, "", "allow: daemon.crash")
                 .Event(2, "a", ev::End{SIGSEGV})
                 .ResultOf("daemon.crash"),
-            "broken, which is allowed");
+            "broken, but allowed");
 }
 
 TEST(ClauseResults, LeaveASplitUnjudgedOnlyIfVotesMayHaveChanged) {
@@ -77,7 +77,7 @@ TEST(ClauseResults, LeaveASplitUnjudgedOnlyIfVotesMayHaveChanged) {
         .ResultOf("quorum.split");
   };
   EXPECT_EQ(after("nodelist.node.0.rack"), "broken");
-  EXPECT_TRUE(after("nodelist.node.0.quorum_votes").starts_with("not judged from 9.0 s on"));
+  EXPECT_TRUE(after("nodelist.node.0.quorum_votes").starts_with("not judged after 9.0 s"));
 }
 
 TEST(ClauseResults, HaveNoFindingAboutAnEmptyMembership) {

@@ -49,7 +49,7 @@ std::string RemarkIn(const ClusterEvent& event) {
   if (const auto* allowed = event.If<ev::Allowed>()) return allowed->text;
   if (const auto* idle = event.If<ev::NoEffect>()) {
     if (idle->step < 0) return idle->why;
-    return fmt::format("{}step {} has no effect: {}", idle->is_partial ? "a part of " : "",
+    return fmt::format("{}step {} has no effect: {}", idle->is_partial ? "part of " : "",
                        idle->step + 1, idle->why);
   }
   const auto* const left = event.If<ev::LeftOut>();

@@ -15,103 +15,118 @@ std::span<const ClusterClause> ClusterClauses() {
       {"quorum.split", kAlways,
        "There is no split brain: two partitions are never quorate at once. A partition that cannot "
        "have detected the failure yet does not count."},
-      {"quorum.agreed", kAtEnd, "All members of a partition are quorate, or none is."},
+      {"quorum.agreed", kAtEnd, "Either all members of a partition are quorate, or none is."},
       {"quorum.majority", kAtEnd,
-       "The whole cluster is quorate. Without options of votequorum, a partition is quorate if and "
-       "only if it has a majority."},
+       "A cluster with all its nodes is quorate. Unless votequorum options are set, a partition is "
+       "quorate if and only if it has a majority."},
       {"quorum.votes", kAlways,
-       "Each membership is quorate if votequorum(5) says that it must be, and is not if the page "
-       "forbids it."},
+       "Each membership is quorate when votequorum(5) requires it, and is not quorate when that "
+       "page forbids it."},
       {"quorum.stale", kOnGoodLinks,
-       "On good links, no node calls itself quorate for long without a working membership."},
+       "On good links, no node reports quorum for a long time while it has no working membership."},
       {"members.prompt", kOnGoodLinks,
-       "On good links, a dead node is detected within `token` and `consensus`, and a leave at "
-       "once. With udpu, parts merge without waiting for either."},
+       "On good links, a dead node is detected within `token` plus `consensus`, and a clean "
+       "shutdown is detected immediately. With udpu, partitions merge without waiting for these "
+       "timeouts."},
       {"members.stable", kOnGoodLinks,
-       "On good links, no membership ends without a reason, and the membership settles."},
+       "On good links, the membership does not change without a reason, and it settles after a "
+       "fault."},
       {"members.return", kAtEnd,
-       "After the last failure, all nodes that reach each other are members, and no others."},
-      {"members.cmap", kAtEnd, "runtime.members names the same members as quorum does."},
+       "After the last fault, each node's membership consists of exactly the nodes that it can "
+       "reach."},
+      {"members.cmap", kAtEnd,
+       "The runtime.members keys list the same members as the quorum service."},
       {"members.answers", kAtEnd,
-       "quorum_getquorate and votequorum_getinfo say the same as the callbacks have. With `tools`, "
-       "so does corosync-quorumtool."},
+       "The results of quorum_getquorate and votequorum_getinfo agree with the last callbacks. If "
+       "the plan sets `tools`, the output of corosync-quorumtool must agree too."},
       {"links.traffic", kAtEnd,
-       "Of knet's links that are connected, data takes those that `link_mode` and "
-       "`knet_link_priority` choose."},
+       "Data is sent over the connected knet links that `link_mode` and `knet_link_priority` "
+       "select. This is checked only with `talk`, several links and at most 8 machines."},
       {"links.status", kAtEnd,
-       "corosync_cfg_ring_status_get names each link, and the connections that knet's statistics "
-       "have. At rest, the status of nodes and links agrees with the configuration and the "
-       "network, by their numbers. A reload creates the links that it adds."},
+       "corosync_cfg_ring_status_get lists every link, and agrees with knet's statistics about "
+       "which nodes are connected. In a stable cluster, the reported status of each node and link "
+       "matches the configuration and the network. Links that a reload adds are created."},
       {"links.crypto", kAlways,
-       "A corosync that starts with another cipher or hash than a node does not join that node. "
-       "With a cipher or a hash, neither does one with another key."},
+       "A corosync does not join nodes that use a different cipher or hash. If a cipher or hash is "
+       "set, it also does not join nodes that use a different key."},
       {"links.failover", kAlways,
-       "When a link of knet is cut, the membership holds if another link has been whole for 40 s, "
-       "and the ping timeout of the cut link is below `token`."},
+       "No member is lost when a knet link is cut, provided that another link has been healthy for "
+       "40 s and the cut link's ping timeout is below `token`."},
       {"reload.keys", kAlways,
-       "After a reload, a corosync has the keys of one that starts with the new file, and "
-       "runtime.config has the numbers of that file's totem section, other than 0 and token. It "
-       "ignores no setting that may be reloaded. A `bad_reload` is refused, and at most deletes "
-       "keys that its file lacks."},
+       "After a reload, corosync has the same keys as a daemon that was started with the new file. "
+       "The numbers in the file's totem section appear in runtime.config, except for `token` and "
+       "values of 0. No reloadable setting is ignored. A `bad_reload` is rejected and changes "
+       "nothing, although it may delete keys that are missing from its file."},
       {"group.ghost", kAlways,
-       "The CPG group has no process whose node is not a member, and in the end none that has "
-       "exited."},
-      {"group.absent", kAtEnd, "The CPG group has the process of each member node."},
-      {"group.whole", kAlways, "Each message arrives as it was sent."},
-      {"group.once", kAlways, "Each message arrives once, and after earlier ones of its sender."},
-      {"group.order", kAlways, "All processes get the messages in one order."},
+       "A CPG group contains no process from a node that is not a member. At the end, it also "
+       "contains no process that has exited."},
+      {"group.absent", kAtEnd, "The CPG group contains the test process of every member node."},
+      {"group.whole", kAlways, "Each CPG message arrives unchanged."},
+      {"group.once", kAlways,
+       "No CPG message is delivered twice, and each sender's messages arrive in the order in which "
+       "they were sent."},
+      {"group.order", kAlways, "All processes receive the CPG messages in the same order."},
       {"group.gap", kAlways,
-       "No message is missing, unless the CPG group was notified that its sender had left."},
+       "No message is missing, unless the CPG group was notified that the sender had left."},
       {"group.same", kAlways,
-       "Processes that go through the same memberships get the same messages in them, the first "
-       "and last included."},
-      {"group.leave", kAlways, "No process is reported to leave the CPG group unless it is in it."},
+       "Processes that go through the same memberships receive the same messages in each of them, "
+       "including the first and last messages."},
+      {"group.leave", kAlways,
+       "A process is reported as leaving a CPG group only if it was a member."},
       {"group.change", kAlways,
-       "The members of the CPG group change by exactly those processes that are reported to join "
-       "or leave."},
-      {"group.flow", kAtEnd, "A message of each member reaches each member."},
-      {"daemon.crash", kAlways, "No corosync crashes."},
+       "Each change in a CPG group's member list matches the reported lists of processes that "
+       "joined and left."},
+      {"group.flow", kAtEnd, "Every member can send a CPG message that reaches all members."},
+      {"daemon.crash", kAlways, "corosync does not crash."},
       {"daemon.exit", kAlways,
-       "No corosync exits without a reason in the plan: a step that ends or removes it, a command, "
-       "an older `config_version`, or a start while its interface is down."},
+       "corosync exits only for a reason in the plan: a step stops or removes it, a command "
+       "terminates it, its `config_version` is outdated, or it starts while its interface is "
+       "down."},
       {"daemon.sanitizer", kAlways,
-       "No sanitizer reports an error in a corosync. Every corosync leaks at exit, so leaks count "
-       "only with `ASAN_OPTIONS=detect_leaks=1`."},
-      {"daemon.hang", kAtEnd, "Each corosync answers, and has stopped if it was asked to."},
+       "No sanitizer reports an error in corosync. corosync always leaks memory at exit, so leaks "
+       "count only with `ASAN_OPTIONS=detect_leaks=1`."},
+      {"daemon.hang", kAtEnd, "corosync responds to clients, and exits when it is asked to stop."},
       {"daemon.spin", kAlways,
-       "No corosync polls for a second without a wait and with almost no data."},
+       "corosync does not busy-loop: it never polls for a second without blocking while it "
+       "transfers almost no data."},
       {"daemon.storm", kAlways,
-       "The nodes send at most about 20,000 datagrams a second each, besides the token and `say`."},
+       "The nodes send at most about 20,000 datagrams per second each, not counting the token and "
+       "the messages of `say`."},
       {"daemon.growth", kAlways,
-       "No corosync keeps gaining descriptors, shared mappings or memory over eight or more rounds "
-       "of the same steps, each of which ends with `measure`."},
-      {"program.crash", kAlways, "No process of the plan's programs and commands crashes."},
+       "corosync does not leak file descriptors, shared mappings or memory. The test needs eight "
+       "or more rounds of the same steps, each ending with `measure`."},
+      {"program.crash", kAlways,
+       "The plan's programs and commands do not crash, and neither do their child processes."},
       {"program.exit", kAlways,
-       "No program of the plan ends with an error, unless its corosync has gone, a step "
-       "has terminated it, or an earlier instance was still running."},
+       "None of the plan's programs exits with an error, unless its corosync has exited, a step "
+       "terminated it, or an earlier instance was still running."},
       {"program.sanitizer", kAlways,
        "No sanitizer reports an error in the plan's programs and commands."},
       {"resource.once", kAlways,
-       "No resource of the CIB runs, or is promoted, on more nodes than allowed. No two nodes have "
-       "one of the files below /run that the plan's `once` names, checked every 50 ms."},
+       "No CIB resource runs, or is promoted, on more nodes than allowed. No file that is listed "
+       "in the plan's `once` exists on two nodes at the same time; this is checked every 50 ms."},
       {"resource.nowhere", kAlways,
-       "At the end, no resource is stopped that a node could run. The id says why it is: fencing, "
-       "no-fence-device, no-quorum, unstable, blocked, failed-stop, failed-start or unnoticed."},
+       "At the end, every resource that could run on some node is running. The finding's id gives "
+       "the cause: fencing, no-fence-device, no-quorum, unstable, blocked, failed-stop, "
+       "failed-start or unnoticed."},
       {"resource.place", kAlways,
-       "In the end each resource runs, and is promoted, where the plan says."},
+       "At the end, each resource is running or promoted on the nodes that the plan expects."},
       {"resource.outage", kAlways, "No resource is down for longer than the plan allows."},
       {"fencing.all-off", kAlways,
-       "Fencing and watchdogs never leave all nodes off. A delay on one fence device "
-       "(pcmk_delay_base), or a quorum device, avoids a fence race."},
+       "Fencing and watchdogs never leave all nodes powered off. To avoid a fence race, add a "
+       "quorum device, or set a delay (pcmk_delay_base) on one fence device."},
       {"fencing.loop", kAlways,
        "No node is fenced or reset three times without a step in between."},
       {"fencing.healthy", kAlways,
-       "No node is fenced or reset while it is healthy and reaches a majority."},
-      {"fencing.fails", kAlways, "All fencing that pacemaker needs succeeds in the end."},
+       "No node is fenced or reset while it is healthy and can reach a majority."},
+      {"fencing.fails", kAlways,
+       "Every fencing operation that pacemaker needs eventually succeeds."},
       {"command.expected", kAlways,
-       "Each `run` and `call` does what its step says, and corosync accepts each `reload` and "
-       "initial key. The plan's `oracles` exit with 0 when the cluster has recovered."},
-      {"run.ends", kAlways, "The world reaches none of its bounds, apart from that on real time."}};
+       "Each `run` and `call` step gives the expected result, and corosync accepts each `reload` "
+       "and each initial key. The plan's `oracles` exit with 0 after the cluster has recovered."},
+      {"run.ends", kAlways,
+       "The simulation does not hit any of its limits. The real-time limit is an exception: a run "
+       "that reaches it is not judged."}};
   return kClauses;
 }
 

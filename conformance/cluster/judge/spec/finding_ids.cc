@@ -193,7 +193,7 @@ std::vector<std::string> NotesOnUnmatched(const std::string& clause, const Clust
   const auto check = [&](const std::string& given, const std::string& glob) {
     if (MatchesAny(glob, seen) || MatchesAny(glob, KnownIds(glob, plan))) return;
     std::string& note = notes.emplace_back(given + glob);
-    note += " has matched no finding, so the name at its end may be mistyped";
+    note += " matched no finding, so its last component may be misspelt";
     const std::vector<std::string_view> ids(seen.begin(), seen.end());
     if (const auto nearest = NearestWord(glob, ids))
       note += "; did you mean " + Quoted(*nearest) + "?";

@@ -62,8 +62,8 @@ TEST(FindingIds, GetANoteIfTheirFunctionHasMatchedNothing) {
                 ReadClusterGlob("a dies")};
   EXPECT_EQ(NotesOnUnmatched("daemon.crash/deliver", plan, {"daemon.crash/deliver"}),
             std::vector<std::string>{
-                "allow: daemon.crash/delivr has matched no finding, so the name at its end may be "
-                "mistyped; did you mean \"daemon.crash/deliver\"?"});
+                "allow: daemon.crash/delivr matched no finding, so its last component may be "
+                "misspelt; did you mean \"daemon.crash/deliver\"?"});
   EXPECT_EQ(NotesOnUnmatched("program.crash/app/main", PlanWithNames(), {}).size(), 1);
   EXPECT_TRUE(NotesOnUnmatched("program.crash/app", PlanWithNames(), {}).empty());
 }

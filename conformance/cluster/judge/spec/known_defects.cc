@@ -82,8 +82,8 @@ std::string DefectOfPacemaker(std::string_view id) {
   constexpr const char* kIds[] = {"resource.once/*/rejoined", "fencing.*/rejoined",
                                   "program.exit/pacemakerd/rejoined"};
   if (std::ranges::none_of(kIds, [&](const char* glob) { return MatchesId(glob, id); })) return {};
-  return "a known defect of pacemaker with diskless sbd, seen in simulation only (the fencing of a "
-         "node goes on after that node has rejoined)";
+  return "a known defect of pacemaker with diskless sbd, seen in simulation only (pacemaker "
+         "continues to fence a node that has already rejoined)";
 }
 
 }  // namespace cluster

@@ -139,7 +139,7 @@ TEST(VotesJudge, FollowsAnOptionThatACommandHasEditedOnceAllHaveReloaded) {
   EXPECT_EQ(DemandAfter(edited({2, ""}, 1, "ab", "1"), 2, "a"), "+two_node");
   const MadeUpCluster half = edited({2, "quorum.two_node: 1"}, 1, "a", kRemovedValue);
   EXPECT_EQ(DemandAfter(half, 20, "a"), "");
-  EXPECT_TRUE(half.ResultOf("quorum.votes").starts_with("not judged from 1.0 s on"));
+  EXPECT_TRUE(half.ResultOf("quorum.votes").starts_with("not judged after 1.0 s"));
   const MadeUpCluster both = edited(half, 2, "b", kRemovedValue);
   EXPECT_EQ(DemandAfter(both, 3, "a"), "-minority");
   EXPECT_EQ(both.ResultOf("quorum.votes"), "held");
@@ -150,7 +150,7 @@ TEST(VotesJudge, SaysThatADaemonHasMissedAReload) {
                 .Step(1, "reload: {quorum.expected_votes: 5}")
                 .Event(1, "ab", ev::Log{"Config reload requested by node 1"})
                 .ResultOf("quorum.votes"),
-            "not judged from 1.0 s on: a daemon has missed the last reload");
+            "not judged after 1.0 s: a daemon has missed the last reload");
 }
 
 TEST(VotesJudge, FollowsTheNodelist) {
@@ -177,7 +177,7 @@ TEST(VotesJudge, SaysThatItDoesNotKnowWhatACommandHasChanged) {
        {after({kSetsVotes}), after({kEditsSetting, 0, "quorum.device.votes"}),
         MadeUpCluster(3, "").Step(1, "reload: {quorum.expected_votes: 1}, on: a")}) {
     EXPECT_EQ(DemandAfter(cluster, 5, "a"), "");
-    EXPECT_TRUE(cluster.ResultOf("quorum.votes").starts_with("not judged from 1.0 s on"));
+    EXPECT_TRUE(cluster.ResultOf("quorum.votes").starts_with("not judged after 1.0 s"));
   }
 }
 

@@ -19,8 +19,8 @@ ErrorOr<void> Refuse(const std::string& place, std::initializer_list<SimulatedPa
   for (const auto& [is_used, name, why] : parts) {
     if (is_used) {
       return Error(
-          fmt::format("{}`{}` cannot run with --real-time, because {}; expected a plan "
-                      "without it, or no --real-time",
+          fmt::format("{}`{}` cannot be used with --real-time, because {}; remove it from the "
+                      "plan, or run without --real-time",
                       place, name, why));
     }
   }
@@ -34,14 +34,14 @@ ErrorOr<void> CheckRealTime(const ClusterPlan& plan, const PlanSource& source) {
     const ClusterStep& step = plan.steps[i];
     const std::string place = i < source.steps.size() ? source.Place(source.steps[i]) : "";
     auto checked =
-        Refuse(place, {{step.verb == Verb::kClock, "clock", "all nodes have the machine's date"},
-                       {step.loses_unsynced, "unsynced", "a node has no disk"}});
+        Refuse(place, {{step.verb == Verb::kClock, "clock", "all nodes share this machine's clock"},
+                       {step.loses_unsynced, "unsynced", "the nodes have no disks"}});
     if (!checked) return checked;
   }
   return Refuse(source.file.empty() ? "" : source.file + ": ",
-                {{!plan.sbd.empty(), "sbd", "a node has no watchdog device"},
-                 {plan.watchdog != 0, "watchdog", "a node has no watchdog device"},
-                 {!plan.disks.empty(), "disks", "a node has no disk"},
+                {{!plan.sbd.empty(), "sbd", "the nodes have no watchdog device"},
+                 {plan.watchdog != 0, "watchdog", "the nodes have no watchdog device"},
+                 {!plan.disks.empty(), "disks", "the nodes have no disks"},
                  {plan.turns != 0, "turns", "Linux schedules the threads"}});
 }
 

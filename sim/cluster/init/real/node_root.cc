@@ -132,7 +132,7 @@ ErrorOr<void> EnterNodeRoot() {
   if (mkdir("/proc", 0755) != 0 ||
       mount("proc", "/proc", "proc", MS_RDONLY | MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0)
     return SystemError("mounting /proc");
-  if (!MakeDevices()) return SystemError("making /dev");
+  if (!MakeDevices()) return SystemError("creating /dev");
   if (mkdir(kSharedRoot, 0755) != 0 || !Bind(machine + kSharedInSandbox, kSharedRoot) ||
       !MountEmpty(machine + "/dev") || !MountEmpty(machine + "/proc") ||
       !MountEmpty(machine + "/run") || !RestrictMounts(machine, kReadOnly | kNoDevices))
@@ -141,7 +141,7 @@ ErrorOr<void> EnterNodeRoot() {
   // Backwards, because the table lists each directory before its parent.
   for (size_t left = kMostMounts; left > 0; --left) {
     const Mount& row = TheConfig().mounts[left - 1];
-    if (!MakeMount(row)) return SystemError("making " + std::string(row.path.view()));
+    if (!MakeMount(row)) return SystemError("creating " + std::string(row.path.view()));
   }
   for (const char* const directory : {"/srv", "/var/cache", "/var/tmp"})
     MakeOwnDirectories(directory);

@@ -215,7 +215,7 @@ class RealNodes final : public NodeBackend {
 
   // The judge learns of a delay before it gets the events that the delay may have caused.
   void Tick() override {
-    RequireSuccess(kill(router_, 0) == 0, "the router of the cluster has ended");
+    RequireSuccess(kill(router_, 0) == 0, "the cluster's router process exited");
     const std::string events = ReadAll(inbox_).value_or("");
     std::vector<pid_t> watched = {router_, getpid()};
     for (const RealNode& node : nodes_) watched.push_back(node.daemon);
@@ -252,10 +252,10 @@ class RealNodes final : public NodeBackend {
     RequireSuccess(pipe2(ready.data(), O_CLOEXEC) == 0, "pipe");
     const auto pid = static_cast<pid_t>(
         syscall(SYS_clone, kNodeNamespaces | CLONE_NEWPID | SIGCHLD, 0, 0, 0, 0));
-    RequireSuccess(pid >= 0, "making the namespaces of a node");
+    RequireSuccess(pid >= 0, "creating a node's namespaces");
     if (pid == 0) BecomeProcessOne(node, ready[1]);
     close(ready[1]);
-    if (ReadAll(ready[0]).value_or("").empty()) GiveUp("the first process of a node has ended");
+    if (ReadAll(ready[0]).value_or("").empty()) GiveUp("a node's init process exited");
     close(ready[0]);
     nodes_.push_back(
         {static_cast<int>(syscall(SYS_pidfd_open, pid, 0)), ReadLink(ProcOf(pid) + "/ns/net")});
@@ -278,7 +278,7 @@ class RealNodes final : public NodeBackend {
       return pid;
     }
     RequireSuccess(setns(At(node).handle, kNodeNamespaces) == 0 && DropCapabilities(),
-                   "entering a node");
+                   "entering a node's namespaces");
     if (chdir(directory_.c_str()) != 0) RequireSuccess(chdir("/") == 0, "chdir");
     signal(SIGCHLD, SIG_DFL);
     own_node_ = node;
@@ -336,7 +336,7 @@ int RunRealCluster() {
   RequireSuccess(fcntl(inbox, F_SETFL, O_APPEND) == 0 &&
                      dup3(inbox, kInboxFd, O_CLOEXEC) == kInboxFd &&
                      fcntl(kMemoryFd, F_SETFD, FD_CLOEXEC) == 0,
-                 "making a file in memory");
+                 "creating an in-memory file");
   RealNodes nodes(kInitNode);
   UseBackend(nodes);
   nodes.Start();

@@ -154,7 +154,7 @@ std::string CommandsOfInterface(int node, bool is_down) {
 ErrorOr<void> RunIp(const std::string& commands) {
   const MemoryFile input("cmapsim-ip");
   const MemoryFile errors("cmapsim-errors");
-  if (!input.Fill(commands)) return SystemError("writing the commands of ip");
+  if (!input.Fill(commands)) return SystemError("writing the input for ip(8)");
   const auto child =
       Spawn({.words = {FindInPath("ip", ":/usr/sbin:/sbin").value_or("ip"), "-batch", "-"},
              .descriptors = {{input.fd(), STDIN_FILENO}, {errors.fd(), STDERR_FILENO}}});
