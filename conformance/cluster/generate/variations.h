@@ -29,6 +29,7 @@ struct GeneratorOptions {
   bool has_tools = true;      // the build or the machine has those of ClusterPlan::tools
   // The user's plan, after whose steps the generated ones come. Nothing: the cluster is generated,
   // too.
+  // The plan keeps its `until`, and also its `ordered` if it has `jitter`.
   std::optional<ClusterPlan> base = {};
   Timing timing = {};      // of `base`
   uint64_t base_seed = 0;  // plans with equal values are the same through the steps of `base`

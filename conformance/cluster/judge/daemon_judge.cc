@@ -291,6 +291,7 @@ class DaemonJudge : public EventJudge {
     if (WIFSIGNALED(status) && IsSignalOfDefect(WTERMSIG(status))) {
       JudgeCrash(event, daemon, SignalName(WTERMSIG(status)));
     } else if (IsEndExplained(event, home, status) || (refuses && home.has_edited_files)) {
+      // A daemon may exit if a command terminates it, or refuse files that a command has written.
     } else if (refuses && home.unproven) {
       return GiveUpOnStart(event, home);
     } else if (daemon.joined || formed_) {

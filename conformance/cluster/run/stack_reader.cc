@@ -78,6 +78,7 @@ void StackReader::ReadFailure(const WorldStop& stop) {
   const Nanos now = stop.moment().at;
   KeptStack kept = {.stack = {}, .process = thread.process, .who = thread.program};
   if (IsShellOrWrapper(stop.FileOf(thread))) {
+    // A shell gets the call stack of a command that just exited with the same status.
     const auto child = failed_at_.find({thread.node, name});
     if (child != failed_at_.end() && now - child->second < kLogDelay) return;
   } else {

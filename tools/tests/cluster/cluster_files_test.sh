@@ -25,7 +25,7 @@ in_order 'b | 2' 'b | of a' 'b | 0' 'a | of a' 'a | 3' 'a | more'
 is_not_on_machine $own /srv/cmapsim-test
 
 test_case "the manual's example, and files of a node"
-sed -n '/^### Files/,/^In place/p' docs/clusters/guides/cluster.md | sed -n '/^cmapsim/,/^```/p' | sed '$d' >"$work/example.yaml"
+sed -n '/^### Files/,/^To copy/p' docs/clusters/guides/cluster.md | sed -n '/^cmapsim/,/^```/p' | sed '$d' >"$work/example.yaml"
 call 0 cluster "$work/example.yaml"
 prints 'beta | standby'
 is_not_on_machine /etc/app/role

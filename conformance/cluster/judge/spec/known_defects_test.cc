@@ -53,7 +53,7 @@ TEST(KnownDefects, HaveIdsAndVersions) {
 }
 
 TEST(WrittenClusterPlans, AreAsManyAsTheTutorialRuns) {
-  EXPECT_EQ(kCheckedClusters.size(), 139U) << "change docs/clusters/guides/cluster.md, too";
+  EXPECT_EQ(kCheckedClusters.size(), 139U) << "change docs/clusters/guides/searches.md, too";
 }
 
 // tools/tests/cluster runs these plans. The rare ones depend on the timing of one build.

@@ -1,5 +1,13 @@
 // Collects what one of corosync's status tools prints at the end of a plan with `tools`. Its text
-// is what administrators and their scripts read, so that is what the judges parse.
+// is what administrators and their scripts read, so that is what the judges parse. The tools run on
+// one node, which the seed selects.
+//
+// `corosync-cfgtool -s` must show each link of the nodelist, with knet its IPv4 address, and the
+// state of each node (links.status/cfgtool). Only its exit status is judged on a single node, or if
+// the plan does not determine the links: after `add`, `remove`, `down`, a partly refused reload, or
+// a command that changes settings.
+// `corosync-quorumtool -s` must show the members, the local node and the quorum state, and the
+// votes as far as the model of votequorum knows them (members.answers/quorumtool).
 //
 //   if (output.TakeEvent(event)) output.Expect("the node id", output.After("Node ID: "), "2");
 #pragma once

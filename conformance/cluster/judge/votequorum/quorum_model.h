@@ -8,6 +8,9 @@
 // Nodes learn the expected votes from each other, also in memberships that no client hears of. So
 // the model does not know a node's number, but bounds. They are narrow for a part that has come
 // from one settled membership in one change, and otherwise those of the whole cluster.
+//
+// The model follows `add`, `remove`, and reloads of votes, expected votes and `two_node`. It
+// accepts any vote of a quorum device, except for the final vote of cmapsim's built-in device.
 #pragma once
 
 #include <memory>

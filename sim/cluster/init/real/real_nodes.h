@@ -10,6 +10,9 @@
 //
 // Processes run at once here, and may be stopped at any point. So they take no lock for the trace,
 // but append their events to a file in memory, the inbox.
+//
+// A node sees the machine's /sys. After `down`, knet leaves a link unused less often than in a
+// simulation (docs/corosync/findings-knet.md).
 #pragma once
 
 #include <span>
