@@ -12,7 +12,8 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-constexpr std::string_view kRightForm = "; expected what `pcs cluster cib` or `cibadmin -Q` writes";
+constexpr std::string_view kRightForm =
+    "; expected the output of `pcs cluster cib` or `cibadmin -Q`";
 constexpr size_t kMostResources = 1000;
 
 struct RenamedProperty {
@@ -92,8 +93,8 @@ class CibReader {
       const std::string& kind = element.name;
       if (kind == "bundle") {
         return Refusal(element,
-                       "a bundle needs containers, which a simulated node lacks; expected "
-                       "a clone or a primitive in its place");
+                       "a bundle needs containers, which simulated nodes do not support; replace "
+                       "it with a clone or a primitive");
       }
       if (kind != "primitive" && kind != "group" && kind != "clone" && kind != "master") continue;
       path_.push_back(&element);
@@ -126,16 +127,16 @@ class CibReader {
       return Refusal(primitive,
                      "expected a primitive with `id`, `class` and `type`, or a `template`");
     if (std::ranges::count(cib_.resources, resource.id, &PlannedResource::id) != 0)
-      return Refusal(primitive, "there is already a resource " + Quoted(resource.id));
+      return Refusal(primitive, "duplicate resource " + Quoted(resource.id));
     if (cib_.resources.size() == kMostResources)
-      return Refusal(primitive, "one resource too many; expected at most 1000");
+      return Refusal(primitive, "too many resources; the limit is 1000");
     const std::string provider =
         primitive.Get("class") == "ocf" ? primitive.Get("provider") + ":" : "";
     resource.agent = primitive.Get("class") + ":" + provider + primitive.Get("type");
     if (resource.agent == "ocf:pacemaker:remote" || !MetaAttribute("remote-node").empty()) {
       return Refusal(primitive, resource.id +
-                                    " is a remote or guest node, which cmapsim does not "
-                                    "simulate; expected a CIB without it");
+                                    " is a remote or guest node, which cmapsim does not simulate; "
+                                    "remove it from a copy of the CIB");
     }
     for (const XmlElement* const parent : path_) {
       if (parent != &primitive) resource.parents.push_back(parent->Get("id"));
@@ -181,8 +182,8 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   // Wrap a bare <configuration>, which is all that `pcs cluster cib --config` writes.
   if (cib.root.name == "configuration") cib.root = {"cib", {}, {cib.root}};
   if (cib.root.name != "cib" || cib.root.Child("configuration") == nullptr) {
-    return Error(fmt::format("{}:{}: has no <cib> with a <configuration>{}", file, cib.root.line,
-                             kRightForm));
+    return Error(fmt::format("{}:{}: missing <cib> element with a <configuration>{}", file,
+                             cib.root.line, kRightForm));
   }
   cib.status = std::move(cib.root.NeededChild("status"));
   std::erase_if(cib.root.children, [](auto& child) { return child.name != "configuration"; });
@@ -196,9 +197,9 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
                  ": its references and templates expand to more than 16 MiB, which is the limit");
   // Limit the size, because each <rsc_expression> is expanded for each agent that it selects.
   if (cib.root.All("rsc_expression").size() * cib.root.All("primitive").size() > 100'000)
-    return Error(
-        file +
-        ": its <rsc_expression>s times its primitives are more than 100000, which is the limit");
+    return Error(file +
+                 ": too many <rsc_expression> elements; their number multiplied by the number of "
+                 "primitives must not exceed 100000");
   return CibReader(cib).Read().map([&] { return std::move(cib); });
 }
 

@@ -38,16 +38,16 @@ TEST(Cib, NamesTheLineOfWhatItRefuses) {
   const auto begins = [](const std::string& text, const std::string& begin) {
     EXPECT_EQ(ErrorOf(text).substr(0, begin.size()), begin);
   };
-  begins(CibWith("<primitive secret>"), "c.xml:4: is not the XML of a CIB: not well-formed");
+  begins(CibWith("<primitive secret>"), "c.xml:4: invalid CIB XML: not well-formed");
   begins("primitive vip IPaddr2", "c.xml: is the text of `crm configure show`");
   std::string references;
   for (int i = 0; i < 200; ++i) references += "<nvpair id-ref='a'/>";
   begins(CibWith(Primitive("p", SetOf("meta", Pair("a", std::string(100'000, 'x')) + references))),
          "c.xml: its references and templates expand to more than 16 MiB");
-  begins("<!DOCTYPE cib []><cib/>", "c.xml:1: is not the XML of a CIB: it has a DOCTYPE");
-  begins("\n<resources/>", "c.xml:2: has no <cib>");
+  begins("<!DOCTYPE cib []><cib/>", "c.xml:1: invalid CIB XML: a DOCTYPE is not allowed");
+  begins("\n<resources/>", "c.xml:2: missing <cib>");
   begins(CibWith("\n<bundle id='b'/>"), "c.xml:5: a bundle needs containers");
-  begins(CibWith(Primitive("a") + Primitive("a")), "c.xml:4: there is already a resource");
+  begins(CibWith(Primitive("a") + Primitive("a")), "c.xml:4: duplicate resource");
   begins(CibWith(Primitive("vm", SetOf("meta", Pair("remote-node", "g")))),
          "c.xml:4: vm is a remote");
   EXPECT_EQ(ErrorOf("\xef\xbb\xbf<!-- a -->\r\n<configuration>\r\n</configuration>\r\n"), "");

@@ -38,9 +38,9 @@ void AddMissingNode(const ClusterPlan& plan, const Cib& cib, int node, MissingPa
   missing.nodes |= Only(node);
   if (lacks_vote) missing.voters |= Only(node);
   missing.notes.push_back(fmt::format(
-      "{}: {} {}, but the simulation starts that node, so rows may be better than your cluster is "
-      "now",
-      plan.cib, name, is_unlisted ? "is only in corosync.conf" : "is offline in the status"));
+      "{}: {} {}, but the simulation starts that node, so the results may be too optimistic",
+      plan.cib, name,
+      is_unlisted ? "is in corosync.conf but not in the CIB" : "is offline in the CIB's status"));
 }
 
 // Whether a location constraint may add to the resource's promotion scores.
@@ -67,10 +67,10 @@ void AddPermanentScores(const ClusterPlan& plan, const Cib& cib, const PlannedRe
             (pair->Get("value").starts_with('-') && !HasLocationForPromotion(cib, resource));
         if (forbids) missing.unpromotable[resource.id] |= Only(node);
         missing.notes.push_back(fmt::format(
-            "{}:{}: {} has the promotion score {}={}, {}but the stand-in of {} sets its own; a "
-            "plan can set `scores`",
+            "{}:{}: {} has the promotion score {}={}, {}but the stand-in of {} sets its own score; "
+            "to override it, set `scores` in a plan",
             cib.file, pair->line, plan.NameOf(node), pair->Get("name"), pair->Get("value"),
-            forbids ? "which forbids a promotion there, " : "", resource.id));
+            forbids ? "which forbids promotion on that node, " : "", resource.id));
       }
     }
   }
@@ -86,8 +86,8 @@ void AddUnfencedDlm(const Cib& cib, const PlannedResource& resource, MissingPart
       IsTrueInCib(ValueInSets(primitive, "instance_attributes", "allow_stonith_disabled"));
   missing.unfenced_dlms.push_back(resource.id);
   missing.notes.push_back(fmt::format(
-      "{}:{}: with stonith-enabled=false, {}, but the stand-in of {} goes on, so the rows are "
-      "wrong for all resources that need the DLM",
+      "{}:{}: with stonith-enabled=false, {}, but the stand-in of {} keeps running, so the results "
+      "are wrong for all resources that need the DLM",
       cib.file, primitive.line,
       starts ? "the real DLM blocks when a node is lost" : "the real DLM does not start",
       resource.id));
@@ -112,10 +112,9 @@ MissingParts MissingPartsOf(const ClusterPlan& plan, const Cib& cib) {
     if (resource.agent == "ocf:pacemaker:controld") AddUnfencedDlm(cib, resource, missing);
   }
   if (cib.denies_sbd && !plan.sbd.empty()) {
-    missing.notes.push_back(
-        plan.cib +
-        ": have-watchdog=false says that sbd does not run in your cluster, but the simulation "
-        "starts it, so rows may be better than your cluster is now");
+    missing.notes.push_back(plan.cib +
+                            ": have-watchdog=false says that sbd does not run in your cluster, but "
+                            "the simulation starts it, so the results may be too optimistic");
   }
   return missing;
 }

@@ -125,14 +125,14 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
   for (const auto& [node, name, count] : FailCountsIn(plan, cib))
     AddIfNew(name.substr(0, name.find('#')) + " on " + node, failed);
   if (!failed.empty()) {
-    notes.push_back(
-        "the status has a fail count of " + Few(failed, 4) +
-        ", which is kept as if it were new; the failed operation and its on-fail are left out");
+    notes.push_back("the CIB's status has a fail count for " + Few(failed, 4) +
+                    "; the simulation treats it as new, but ignores the failed operation and its "
+                    "on-fail setting");
   }
   if (!left_out.empty()) {
-    notes.push_back("the status has " + Few(left_out, 4) +
-                    ", which is left out: all nodes start anew, and the stand-ins set their own "
-                    "attributes, so resources may begin on other nodes");
+    notes.push_back("the simulation ignores " + Few(left_out, 4) +
+                    " in the CIB's status; all nodes start afresh and the stand-ins set their own "
+                    "attributes, so resources may start on different nodes than in your cluster");
   }
   set.insert({"standby", "maintenance", "terminate"});  // an administrator sets these
   for (const XmlElement* const nodes : cib.root.All("nodes")) {
@@ -140,15 +140,16 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
   }
   for (const auto& [name, line] : AttributesInRules(cib.root)) {
     if (IsListed(name, of_status)) {
-      notes.push_back(fmt::format(
-          "{}:{}: a rule reads the node attribute {}, which keeps its value from the status; if an "
-          "agent changes it, the rows in which its resource moves may be wrong",
-          cib.file, line, name));
+      notes.push_back(
+          fmt::format("{}:{}: a rule reads the node attribute {}, which keeps its value from the "
+                      "CIB's status throughout the simulation; if a real agent would change it, "
+                      "the simulated failovers may be wrong",
+                      cib.file, line, name));
     }
     if (set.contains(name)) continue;
     notes.push_back(fmt::format(
-        "{}:{}: a rule reads the node attribute {}, which no stand-in and no file sets, so the "
-        "rows in which its resource moves may be wrong; a plan can set it in `attributes`",
+        "{}:{}: a rule reads the node attribute {}, which is not set in the simulation, so the "
+        "simulated failovers may be wrong; to set it, use `attributes` in a plan",
         cib.file, line, name));
   }
   return notes;

@@ -22,7 +22,8 @@ struct FailCount {
   std::string name;  // of the attribute, without "fail-count-": "vip#monitor_10000"
   std::string count;
 };
-// The fail counts in the status that are above 0, for the plan's nodes and resources.
+// The fail counts in the status that are above 0, for the plan's nodes and resources. They are set
+// just before time 0, so a failure-timeout starts then. A node loses them when it leaves.
 [[nodiscard]] std::vector<FailCount> FailCountsIn(const ClusterPlan& plan, const Cib& cib);
 
 // Notes on attributes that rules read and nothing sets, and on the status: its fail counts, and its

@@ -129,11 +129,12 @@ class PacemakerReader {
     ReadSbd(map_["sbd"]);
     if (!source_.sbd_dump.empty() && plan_.OfSbd("SBD_DEVICE").empty()) {
       source_.unused.push_back(source_.sbd_dump +
-                               " has no effect: this cluster has no disk of sbd; expected sbd's "
-                               "settings with SBD_DEVICE, too");
+                               " has no effect: this cluster has no sbd disk; also pass sbd's "
+                               "settings, including SBD_DEVICE");
     }
     if (plan_.watchdog != 0 && !plan_.sbd.empty())
-      Fail(*map_["watchdog"], "sbd has the watchdog of each node; expected only one of the two");
+      Fail(*map_["watchdog"],
+           "`watchdog` cannot be combined with sbd, which already uses each node's watchdog");
     AddQnetd();
     if (const YamlNode* node = map_["resources"]) ReadResources(*node);
     if (const YamlNode* node = map_["attributes"]) ReadAttributes(*node);
@@ -168,12 +169,11 @@ class PacemakerReader {
         NameOfClusterFile(plan_.configuration, ClusterFileKind::kConfiguration);
     Fail(map_.Needed("configuration"),
          name + ":" + std::to_string(found == settings_.end() ? 1 : found->line) +
-             ": has no nodelist, since corosync 2 found its nodes by multicast; add one with the "
-             "name, nodeid and ring0_addr of each node" +
-             (name == plan_.configuration
-                  ? ""
-                  : "; a changed corosync.conf that you name beside the archive takes the place "
-                    "of this one"));
+             ": missing nodelist (corosync 2 could find its nodes by multicast, but corosync 3 "
+             "cannot); add one with the name, nodeid and ring0_addr of each node" +
+             (name == plan_.configuration ? ""
+                                          : "; to override this file, pass an edited corosync.conf "
+                                            "together with the archive"));
   }
 
   [[nodiscard]] bool IsStartedByPrograms(std::string_view daemon) const {
@@ -187,15 +187,14 @@ class PacemakerReader {
       Fail(place, Quoted(path) + " is not a disk path; expected one such as /dev/sdb");
     }
     if (std::ranges::count(plan_.disks, path) != 0) return;
-    if (plan_.disks.size() == kMostPlannedDisks)
-      Fail(place, "one disk too many; expected at most 8");
+    if (plan_.disks.size() == kMostPlannedDisks) Fail(place, "too many disks; the limit is 8");
     plan_.disks.push_back(path);
   }
 
   void ReadCibOfPlan(const YamlNode& node) {
     plan_.cib = BesidePlan(source_.file, ReadText(node, "the path of a CIB"));
     if (IsStartedByPrograms("pacemakerd"))
-      Fail(node, "starts pacemaker on each node; expected no pacemakerd in `programs`");
+      Fail(node, "`cib` already starts pacemaker on each node; remove pacemakerd from `programs`");
     auto cib = ReadCib(plan_.cib);
     if (!cib) Fail(node, cib.error());
     cib_ = std::move(*cib);
@@ -218,9 +217,9 @@ class PacemakerReader {
       return std::ranges::count(plan_.nodes, one.name, &PlannedNode::name) != 0;
     };
     if (cib_->nodes.empty() || std::ranges::any_of(cib_->nodes, is_planned)) return;
-    Fail(node, cib_->file + ":" + std::to_string(cib_->nodes[0].line) + ": has the node " +
-                   Quoted(cib_->nodes[0].name) + ", and corosync has " +
-                   Quoted(plan_.nodes[0].name) + "; expected the same names in both");
+    Fail(node, cib_->file + ":" + std::to_string(cib_->nodes[0].line) + ": the CIB has the node " +
+                   Quoted(cib_->nodes[0].name) + ", but corosync has " +
+                   Quoted(plan_.nodes[0].name) + "; use the same node names in both");
   }
 
   void CheckSbdVariable(const std::string& place, const std::string& name) const {
@@ -233,7 +232,7 @@ class PacemakerReader {
 
   void ReadSbdFile(const YamlNode& node, std::map<std::string, std::string>& variables) const {
     const std::string path =
-        BesidePlan(source_.file, ReadText(node, "the path of a file as /etc/default/sbd"));
+        BesidePlan(source_.file, ReadText(node, "the path of a file such as /etc/default/sbd"));
     source_.sbd_file = path;
     const auto text = ReadClusterFile(path, ClusterFileKind::kSbd);
     if (!text) Fail(node, text.error());
@@ -267,8 +266,9 @@ class PacemakerReader {
         return ReadSbdFile(map_.Needed(field), variables);
     }
     source_.notes.emplace_back(
-        "sbd runs with Debian's settings, such as SBD_WATCHDOG_TIMEOUT=5; if yours differ, the "
-        "rows with fencing are wrong, so add its /etc/default/sbd or /etc/sysconfig/sbd");
+        "sbd runs with Debian's default settings, such as SBD_WATCHDOG_TIMEOUT=5; if yours differ, "
+        "the results that involve fencing will be wrong, so also pass your /etc/default/sbd or "
+        "/etc/sysconfig/sbd");
   }
 
   // Reads lines such as "Timeout (msgwait)  : 120", of the first disk.
@@ -340,8 +340,8 @@ class PacemakerReader {
     if (devices.empty() &&
         (variables.contains(kSbdMsgwait) || variables.contains(kSbdDiskWatchdog))) {
       source_.unused.push_back(source_.Place(place.line) +
-                               "`msgwait` and `watchdog` have no effect without a disk; expected "
-                               "SBD_DEVICE, or SBD_WATCHDOG_TIMEOUT in their place");
+                               "`msgwait` and `watchdog` have no effect without a disk; set "
+                               "SBD_DEVICE, or use SBD_WATCHDOG_TIMEOUT instead");
     }
     // A node's watchdog is always /dev/watchdog, whatever the user's machines call theirs.
     if (variables["SBD_WATCHDOG_DEV"] != "/dev/null")
@@ -367,8 +367,9 @@ class PacemakerReader {
     }
     if (size > kLargestSbdEnvironment) {
       Fail(place,
-           (source_.sbd_file.empty() ? "sbd" : source_.sbd_file) + ": has " + std::to_string(size) +
-               " bytes of variables; expected at most 32 KiB, because they become an environment");
+           (source_.sbd_file.empty() ? "sbd" : source_.sbd_file) + ": the variables take " +
+               std::to_string(size) +
+               " bytes; expected at most 32 KiB, because they are passed in the environment");
     }
   }
 
@@ -399,7 +400,8 @@ class PacemakerReader {
       found = std::ranges::find(plan_.nodes, name, &PlannedNode::name);
     if (found == plan_.nodes.end()) {
       if (plan_.size() == kMostPlannedNodes)
-        Fail(map_.Needed("cmapsim"), "qnetd is one machine too many; expected at most 64");
+        Fail(map_.Needed("cmapsim"),
+             "too many machines; the limit is 64, including the host for qnetd");
       found = plan_.nodes.insert(found, {.name = name, .member = false});
     }
     if (is_address && !found->member) found->address = host;
@@ -420,7 +422,8 @@ class PacemakerReader {
 
   void ForEachNode(const YamlNode& map, const std::string& example,
                    const std::function<void(size_t, const YamlNode&)>& read) const {
-    if (map.kind != YamlNode::Kind::kMap) FailExpected(map, "a map by node, such as " + example);
+    if (map.kind != YamlNode::Kind::kMap)
+      FailExpected(map, "a map with node names as keys, such as " + example);
     for (size_t i = 0; i + 1 < map.children.size(); i += 2) {
       for (const int node : NodesIn(ReadNodeSet(plan_, map.children[i], plan_.members())))
         read(static_cast<size_t>(node), map.children[i + 1]);
@@ -428,7 +431,8 @@ class PacemakerReader {
   }
 
   void ReadAttributes(const YamlNode& node) {
-    if (plan_.cib.empty()) Fail(node, "is about the nodes of pacemaker; expected `cib`, too");
+    if (plan_.cib.empty())
+      Fail(node, "`attributes` requires `cib`, because it sets pacemaker's node attributes");
     ForEachNode(node, "{alpha: {site: east}}", [&](size_t index, const YamlNode& pairs) {
       if (pairs.kind != YamlNode::Kind::kMap) FailExpected(pairs, "a map such as {site: east}");
       std::vector<PlannedKey>& attributes = plan_.nodes[index].attributes;
@@ -454,8 +458,8 @@ class PacemakerReader {
       if (resource.is_real && !is_device && !resource.agent.starts_with("ocf:") &&
           !resource.agent.starts_with("lsb:")) {
         Fail(*agent, resource.agent +
-                         " needs a service manager, which a simulated node lacks; "
-                         "expected an agent of the class ocf or lsb");
+                         " needs a service manager, which simulated nodes do not have; use an ocf "
+                         "or lsb agent");
       }
     }
     if (is_device) {
@@ -466,12 +470,13 @@ class PacemakerReader {
     if (const YamlNode* nodes = map["runs_on"]) resource.runs_on = ReadPlaces(*nodes);
     if (const YamlNode* nodes = map["promoted_on"]) {
       if (!resource.is_promotable)
-        Fail(*nodes, resource.id + " is in no promotable clone; expected `runs_on`");
+        Fail(*nodes, resource.id + " is not in a promotable clone; use `runs_on` instead");
       resource.promoted_on = ReadPlaces(*nodes);
     }
     if (const YamlNode* scores = map["scores"]) {
       if (!resource.is_promotable || resource.is_real)
-        Fail(*scores, resource.id + " has no stand-in in a promotable clone; expected no `scores`");
+        Fail(*scores, "cannot set `scores` for " + resource.id +
+                          ", because it is not in a promotable clone or uses its real agent");
       resource.scores.clear();
       ForEachNode(*scores, "{alpha: 100}", [&](size_t index, const YamlNode& score) {
         resource.scores.push_back({plan_.nodes[index].name,
@@ -482,9 +487,10 @@ class PacemakerReader {
   }
 
   void ReadResources(const YamlNode& node) {
-    if (plan_.cib.empty()) Fail(node, "is about the resources of a CIB; expected `cib`, too");
+    if (plan_.cib.empty())
+      Fail(node, "`resources` requires `cib`, because it refers to the resources of a CIB");
     if (node.kind != YamlNode::Kind::kMap)
-      FailExpected(node, "a map from ids of the CIB to fields, such as {vip: {runs_on: beta}}");
+      FailExpected(node, "a map from resource ids to fields, such as {vip: {runs_on: beta}}");
     for (size_t i = 0; i + 1 < node.children.size(); i += 2) {
       const std::vector<std::string_view> ids =
           NamesOfResourcesAndDisks(plan_, /*with_disks=*/false);
@@ -511,11 +517,12 @@ void ReadPacemaker(const FieldMap& map, PlanSource& source, ClusterPlan& plan) {
 
 std::string ReadPart(const YamlNode& node, const ClusterPlan& plan) {
   const std::vector<std::string_view> names = NamesOfResourcesAndDisks(plan, /*with_disks=*/true);
-  if (names.empty()) Fail(node, "the plan has no resource and no disk; expected `cib` or `disks`");
+  if (names.empty()) Fail(node, "the plan has no resources or disks; add `cib` or `disks`");
   std::string part(names[static_cast<size_t>(ReadChoice(node, "resource or disk", names))]);
   if (const PlannedResource* resource = plan.FindResource(part);
       resource && KeepsItsFenceAgent(*resource))
-    Fail(node, part + " keeps its agent, which takes no faults; expected another device");
+    Fail(node, "cannot inject faults into " + part +
+                   ", because its agent is not simulated; choose another device");
   return part;
 }
 
@@ -525,7 +532,7 @@ std::string ReadOperationOf(const std::string& part, const YamlNode& node,
       "start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from"};
   static constexpr std::string_view kOfDevices[] = {"reboot", "off",  "on",
                                                     "status", "list", "monitor"};
-  if (part.starts_with('/')) Fail(node, "a disk has no operations; expected none");
+  if (part.starts_with('/')) Fail(node, "a disk has no operations; remove `operation`");
   const PlannedResource* const resource = plan.FindResource(part);
   using Names = std::span<const std::string_view>;
   const Names known =

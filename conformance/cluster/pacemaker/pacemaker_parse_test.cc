@@ -91,9 +91,9 @@ TEST(PacemakerParse, SaysWhatIsWrong) {
       {"steps: [{fail: sbd, operation: promote}]", "unknown operation"},
       {"steps: [{slow: vip}]", "by"},
       {"resources: {web: {agent: real}}", "needs a service manager"},
-      {"resources: {vip: {promoted_on: a}}", "is in no promotable clone"},
+      {"resources: {vip: {promoted_on: a}}", "is not in a promotable clone"},
       {"disks: /etc/passwd", "is not a disk path"},
-      {"watchdog: 60s", "sbd has the watchdog"},
+      {"watchdog: 60s", "`watchdog` cannot be combined with sbd"},
       {"sbd: {timeout: 5}", "a variable of sbd(8)"}};
   for (const auto& [fields, words] : cases) {
     const auto plan = Parse(fields);

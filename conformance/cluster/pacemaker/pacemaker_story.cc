@@ -15,8 +15,8 @@ std::string FenceSentence(const std::string& node, const std::string& target,
   using enum FenceEffect;
   constexpr std::pair<FenceEffect, std::string_view> kSentences[] = {
       {kReboot, "{} fences {}: reboot"}, {kOff, "{} fences {}: off"},
-      {kOn, "{} switches {} on"},        {kStorageOff, "{} fences {}: from the storage"},
-      {kStorageOn, "{} unfences {}"},    {kNothing, "{} hears that {} writes a dump"}};
+      {kOn, "{} switches {} on"},        {kStorageOff, "{} fences {} from the storage"},
+      {kStorageOn, "{} unfences {}"},    {kNothing, "{} detects that {} is writing a crash dump"}};
   const std::string device = fence.device.empty() ? "" : ", with " + fence.device;
   for (const auto& [effect, sentence] : kSentences) {
     if (effect == fence.effect) return fmt::format(fmt::runtime(sentence), node, target) + device;
@@ -74,7 +74,7 @@ std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEv
     return EndWantedFencings(trace, ~NodeSet{0},
                              are_back && end->rest == Rest::kAtRest
                                  ? "that node is a member, and pacemaker is idle again"
-                                 : "the run ends, and pacemaker has logged no reason");
+                                 : "pacemaker logged no reason before the run ended");
   }
   if (event.node == kNoNode) return {};
   const std::string node = trace.NameOf(event.node);
@@ -82,9 +82,9 @@ std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEv
     case EventKind::kPower:
       return node + " is off: " + CauseOfPowerOff(trace, event.As<ev::Power>());
     case EventKind::kKill:
-      return EndWantedFencings(trace, Only(event.node), "it has lost its own power first");
+      return EndWantedFencings(trace, Only(event.node), node + " lost power first");
     case EventKind::kUnresponsive:
-      return node + " kills its " + event.As<ev::Unresponsive>().program + ", which hangs";
+      return node + " kills its unresponsive " + event.As<ev::Unresponsive>().program;
     case EventKind::kBoot:
       return node + " boots";
     case EventKind::kStart:
@@ -124,7 +124,7 @@ std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEv
     }
     case EventKind::kOperationFails: {
       const auto& [operation, instance, result, id] = event.As<ev::OperationFails>();
-      return fmt::format("the {} of {} on {} gives: {}", operation, instance, node, result);
+      return fmt::format("the {} of {} on {} returns: {}", operation, instance, node, result);
     }
     default:
       return {};

@@ -57,9 +57,10 @@ class SchedulerAnswer {
   // The setting that makes the primitive, or its group or clone, unmanaged. Empty: there is none.
   [[nodiscard]] std::string WhyUnmanaged(const std::string& id) const;
   // Why the primitive is stopped, with the ids of the constraints and settings. With `promoted`:
-  // why it runs but is not promoted.
+  // why it runs but is not promoted. Resource sets, utilization and finite scores are not analysed.
   [[nodiscard]] std::string WhyStopped(const std::string& id, bool promoted) const;
-  // What a failure of the primitive on the node does until a cleanup.
+  // What a failure of the primitive on the node does until a cleanup. A failure-timeout that
+  // depends on a rule is not taken into account.
   struct Lasting {
     std::string why = {};  // empty: nothing lasts
     bool is_ban = false;   // the only effect is a ban from the node

@@ -122,7 +122,8 @@ class CibRewriter {
     return agents;
   }
 
-  // An expression that selects agents becomes a rule that selects their stand-ins.
+  // An expression that selects agents becomes a rule that selects their stand-ins. That rule cannot
+  // distinguish fence agents, or agents of the same type, because they share a stand-in.
   void RewriteAgentExpressions(const std::vector<Agent>& before, const std::vector<Agent>& after) {
     std::vector<XmlElement*> expressions;
     root_.ForEach([&](XmlElement& one) {
@@ -282,8 +283,8 @@ std::vector<std::string> NotesOnReplacing(const ClusterPlan& plan) {
   if (const auto device = std::ranges::find_if(plan.resources, is_in_its_node);
       device != plan.resources.end()) {
     notes.push_back(fmt::format(
-        "fence devices without `host` answer here even if their node is dead; for one that loses "
-        "its power with the node, a plan needs `resources: {{{}: {{host: NODE}}}}`",
+        "simulated fence devices respond even if their node is dead; if a device loses power "
+        "together with its node, say so in a plan with `resources: {{{}: {{host: NODE}}}}`",
         device->id));
   }
   return notes;
@@ -303,8 +304,9 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
       if (!ValueInSets(element, "instance_attributes", name).empty()) return;
     }
     notes.push_back(
-        fmt::format("{}:{}: {} has no pcmk_host_list, so here it can fence each node; a real "
-                    "device for one machine would fence that one in place of any other",
+        fmt::format("{}:{}: {} has no pcmk_host_list, so the simulation lets it fence any node; a "
+                    "real device that controls only one machine would always fence that machine, "
+                    "whichever node was requested",
                     cib.file, element.line, device->id));
   });
   std::vector<std::string> assumed;
@@ -312,30 +314,31 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
     if (HasAssumedScores(resource)) assumed.push_back(resource.id);
     const StandInRow* const row = resource.is_real ? nullptr : FindStandIn(resource.agent);
     if (row == nullptr || row->kind != StandInRow::kHana) continue;
-    notes.push_back("for " + resource.id +
-                    " it is assumed that each site is one node, and that a secondary is in "
-                    "sync as soon as it runs; its takeovers depend on that");
+    notes.push_back(
+        "the simulated takeovers of " + resource.id +
+        " assume that each site is one node, and that a secondary is in sync as soon as it runs");
   }
   if (!assumed.empty()) {
-    notes.push_back(
-        "the promotion scores of " + Few(assumed, 5) +
-        " are assumed, and so is each placement that follows from them; a plan can set `scores`");
+    notes.push_back("the promotion scores of " + Few(assumed, 5) +
+                    " are assumed, so your cluster may promote other nodes; to use your own, set "
+                    "`scores` in a plan");
   }
   if (std::ranges::any_of(plan.resources,
                           [](auto& one) { return MethodOfFenceAgent(one.agent) == "storage"; })) {
     notes.push_back(
-        fmt::format("only these agents are taken to need the shared storage, and fail on a node "
-                    "that is fenced from it: {}",
+        fmt::format("only resources with these agents are assumed to need the shared storage, and "
+                    "therefore fail on a node that is fenced from it: {}",
                     fmt::join(kAgentsOfStorage, ", ")));
   }
   if (const auto rules = cib.root.All("expression", "attribute", "#is_dc"); !rules.empty()) {
     notes.push_back(
-        fmt::format("{}:{}: a rule depends on which node is the DC, and yours may be another; a "
-                    "plan can choose it with `first`",
+        fmt::format("{}:{}: a rule depends on which node is the DC, which may differ in your "
+                    "cluster; to choose the DC, set `first` in a plan",
                     cib.file, rules[0]->line));
   }
   const XmlElement* const alerts = cib.root.Child("configuration")->Child("alerts");
-  if (alerts != nullptr && !alerts->children.empty()) notes.emplace_back("the alerts are left out");
+  if (alerts != nullptr && !alerts->children.empty())
+    notes.emplace_back("the CIB's alerts are ignored");
   for (const CibNode& node : StaleNodesOf(plan, cib)) {
     notes.push_back(fmt::format("{}:{}: corosync has no node {}, so pacemaker treats it as lost",
                                 cib.file, node.line, node.name));

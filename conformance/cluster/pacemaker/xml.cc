@@ -45,8 +45,8 @@ struct XmlReader {
 void BeginElement(void* data, const char* name, const char** attributes) {
   auto& reader = *static_cast<XmlReader*>(data);
   if (reader.open.size() > kDeepestElement)
-    reader.Refuse("elements are nested too deeply, beyond 100 levels");
-  if (++reader.elements > kMostElements) reader.Refuse("it has more than 200000 elements");
+    reader.Refuse("elements are nested more than 100 levels deep");
+  if (++reader.elements > kMostElements) reader.Refuse("more than 200000 elements");
   XmlElement& element = reader.open.emplace_back(XmlElement{name});
   element.line = CurrentLine(reader.parser);
   for (; *attributes != nullptr; attributes += 2)
@@ -60,7 +60,7 @@ void EndElement(void* data, const char* /*name*/) {
 }
 
 void RefuseDoctype(void* data, const char*, const char*, const char*, int) {
-  static_cast<XmlReader*>(data)->Refuse("it has a DOCTYPE");
+  static_cast<XmlReader*>(data)->Refuse("a DOCTYPE is not allowed");
 }
 
 bool ReadElements(std::string_view text, XML_StartElementHandler begin, XML_EndElementHandler end,
@@ -141,8 +141,8 @@ ErrorOr<XmlElement> ParseXml(std::string_view text, const std::string& file) {
   if (ReadElements(text, &BeginElement, &EndElement, reader))
     return std::move(reader.open.front().children.front());
   if (reader.refusal.empty()) reader.refusal = XML_ErrorString(XML_GetErrorCode(reader.parser));
-  return Error(fmt::format("{}:{}: is not the XML of a CIB: {}", file, CurrentLine(reader.parser),
-                           reader.refusal));
+  return Error(
+      fmt::format("{}:{}: invalid CIB XML: {}", file, CurrentLine(reader.parser), reader.refusal));
 }
 
 std::optional<XmlElement> ParseXmlRoot(std::string_view text) {

@@ -18,13 +18,15 @@ namespace {
 std::string AdviceWhetherToAct(const FailureRow& row, const PlannedRow& planned) {
   const std::string own(planned.advice);
   if (!row.warns()) return row.severity == Severity::kFinding && row.remedies.empty() ? own : "";
-  if (row.is_allowed) return "no need to act: the plan allows this";
-  if (!row.remedies.empty()) return fmt::format("act: {}", fmt::join(row.remedies, ", "));
-  if (planned.steps.empty()) return "act unless this is intended: it needs no failure";
+  if (row.is_allowed) return "no action needed: the plan allows this result";
+  if (!row.remedies.empty())
+    return fmt::format("action needed: see {}", fmt::join(row.remedies, ", "));
+  if (planned.steps.empty())
+    return "this happens even without a failure; check whether you intend it";
   if (!own.empty()) return own;
   return row.severity == Severity::kDegraded
-             ? "act after such a failure: the cluster does not recover fully by itself"
-             : "act if the services must survive this failure: these files do not let them";
+             ? "after such a failure, the cluster needs an administrator to recover fully"
+             : "if your services must survive this failure, change your configuration";
 }
 
 }  // namespace
@@ -36,10 +38,11 @@ std::string WhoseDefect(const std::string& id, const FailureRow& row) {
            std::ranges::any_of(globs, [&](const char* glob) { return MatchesId(glob, id); });
   };
   if (is({"resource.once", "resource.nowhere/blocked", "program.exit/pacemakerd"}))
-    return "this is most likely a defect of pacemaker, and not of your files";
+    return "this is most likely a defect of pacemaker rather than of your configuration";
   if (is({"resource.nowhere/unstable", "members.*", "quorum.*", "group.*", "daemon.*", "links.*"}))
-    return "this is most likely a defect of corosync on such links, and not of your files";
-  return "no trial has shown that a change of your files ends this";
+    return "this is most likely a defect of corosync on partly working links rather than of your "
+           "configuration";
+  return "no configuration change is known to fix this finding";
 }
 
 std::string AdviceOn(const FailureRow& row, const PlannedRow& planned,
@@ -47,25 +50,24 @@ std::string AdviceOn(const FailureRow& row, const PlannedRow& planned,
   std::vector<std::string> owners;
   for (const std::string& id : ids) {
     if (row.needs_strict)
-      AddIfNew(WhoseDefect(id, row) + ", so it counts only with --strict", owners);
+      AddIfNew(WhoseDefect(id, row) + ", so it affects the exit status only with --strict", owners);
   }
   std::string lines = fmt::format("{}", fmt::join(owners, "\n"));
   if (const std::string act = AdviceWhetherToAct(row, planned); !act.empty())
     AddListed(lines, act, "\n");
   if (row.severity == Severity::kNotJudged) return lines;
   for (const std::string& node : row.unfenced) {
-    AddListed(
-        lines,
-        fmt::format("pacemaker waits for the fencing of {}; only after you have seen that this "
-                    "node is off, run:\n  stonith_admin --confirm={}",
-                    node, ShellWord(node)),
-        "\n");
+    AddListed(lines,
+              fmt::format("pacemaker is waiting for {} to be fenced; make sure that the node is "
+                          "really off, and only then run:\n  stonith_admin --confirm={}",
+                          node, ShellWord(node)),
+              "\n");
   }
   if (row.cleanups.empty()) return lines;
   AddListed(
       lines,
       fmt::format(
-          "to clear the failure of {}, repair its cause, and run:\n  crm_resource --cleanup{}",
+          "to clear the failure of {}, fix its cause and then run:\n  crm_resource --cleanup{}",
           Few(row.cleanups, 4),
           row.cleanups.size() == 1 ? " --resource=" + ShellWord(row.cleanups[0]) : ""),
       "\n");

@@ -66,11 +66,11 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
       add(old->worst_runs < old->runs && now.runs < old->runs ? kByChance : kFixed, "");
     } else if (old != nullptr && now.worst_runs == now.runs && now.runs > 1 &&
                was != Severity::kOk && 2 * old->worst_runs <= old->runs) {
-      add(kOutcomeChanged, "the row became worse: each run has its verdict");
+      add(kOutcomeChanged, "the row became worse: every run now has this verdict");
     } else if (old != nullptr && HasLongerOutage(now, *old)) {
-      add(kOutcomeChanged, "the row became worse: its outage is longer");
+      add(kOutcomeChanged, "the row became worse: the outage is longer");
     } else if (old != nullptr && HasLongerOutage(*old, now)) {
-      add(kOutcomeChanged, "its outage is shorter");
+      add(kOutcomeChanged, "the outage is shorter");
     }
   }
   std::vector<std::string> gone;

@@ -119,7 +119,7 @@ Course CourseOfResource(const ClusterTrace& trace, const ResourceState& state, N
     return {"is", "are", "stopped on " + trace.NamesOf(stopped)};
   }
   if (last == 0 && state.now().unreached != 0)
-    return {"is", "are", "out of reach on " + trace.NamesOf(state.now().unreached)};
+    return {"is", "are", "unreachable on " + trace.NamesOf(state.now().unreached)};
   if (last == 0) return CourseOfUnplacedResource(state.now().serving != 0);
   NodeSet others = 0;
   for (const NodeSet nodes : places) others |= nodes & ~first;
@@ -333,7 +333,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   // A `must_serve` row may inject and undo its failure by commands. If a command fails and there
   // is no finding, the row is not judged.
   const bool lacks_failure = rules.must_serve && clauses.empty() && HasFailedCommand(trace);
-  if (lacks_failure) sentences.emplace_back("the command of the row fails");
+  if (lacks_failure) sentences.emplace_back("a command in this row's plan fails");
   const bool is_judged =
       !lacks_failure && VerdictOfRun(ResultsOfClauses(trace, glob)) != Verdict::kSkipped;
   const ClusterEvent* const rest = trace.First(EventKind::kRest);
@@ -343,7 +343,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   const bool has_fencing = std::ranges::any_of(trace.events, IsFencingOrReset);
   const bool is_disturbed = rules.kind == RowRules::kBadLink && IsDisturbed(trace);
   if (is_disturbed && !is_unstable && !has_fencing)
-    sentences.emplace_back("the membership does not hold meanwhile");
+    sentences.emplace_back("the membership is disrupted during the failure");
   if (sentences.empty()) sentences = MinorEventsOf(trace);
   // Lost quorum counts only without resources, which may run on, as with no-quorum-policy=ignore.
   const bool stays_down = worst.lasts || (!has_quorum && states.all().empty());
@@ -377,7 +377,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (!rules.must_serve || row.severity >= Severity::kDown) return row;
   FailureRow waiting = RowOfFailure(failure, UpToLastStep(trace), glob);
   if (!waiting.outage_lasts) return row;
-  waiting.course += ", until that is undone";
+  waiting.course += ", until the failure ends";
   waiting.severity = Severity::kDown;
   return waiting;
 }

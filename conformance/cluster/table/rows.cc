@@ -110,6 +110,8 @@ void FailStop(const Subject& one, PlannedRow& row) {
 }
 
 // A transfer fills the queues of the link, so datagrams wait in them, and some are dropped.
+// With two_node, a rebooted node may then fail to fence a peer that joins and leaves again. With
+// diskless sbd, a node whose controller hangs may be reset too late.
 void Congest(const Subject& one, PlannedRow& row) {
   constexpr int64_t kLossPpm = 200'000;
   constexpr Nanos kDelay = 300 * kMillisecond;
@@ -286,12 +288,14 @@ constexpr RowKind kRowKinds[] = {
                      .part = one.resource->id}};
      }},
     {RowKind::kLinksOfBusiestNode, "a link of {} is congested", Congest, kOnBadLink,
-     RowRules::kBadLink, "act only if backups or other bulk traffic share this link: move them"},
+     RowRules::kBadLink,
+     "this matters only if backups or other bulk traffic use this link; if so, move that traffic"},
     {RowKind::kBusiestNode, "{} returns behind a smaller MTU", ReturnWithSmallerMtu, kOnBadLink,
-     RowRules::kBadLink, "act only if the MTUs of the nodes may differ: make them equal"},
+     RowRules::kBadLink,
+     "this matters only if the nodes can have different MTUs; use the same MTU on all nodes"},
     {RowKind::kCluster, "the switch fails beyond the watchdog's timeout", FailSwitchForLong,
      "fencing.all-off", RowRules::kHarsh,
-     "act unless the switch is redundant: add a link through another switch"},
+     "unless the switch is redundant, add a link through another switch"},
     {RowKind::kMonitored, "the next start of {} fails", FailStart,
      "fencing.loop resource.nowhere/failed-start", RowRules::kHarsh},
     {RowKind::kMonitored, "the monitor of {} hangs", HangMonitor, "", RowRules::kHarsh},
@@ -361,7 +365,9 @@ std::vector<PlannedRow> RowsOfTable(const UserFiles& files, const ClusterTrace& 
   for (const auto& [kind, step, node] : SingleFailures(plan, placed)) {
     rows.push_back({.kind = kind, .node = node, .steps = {step}, .duration = step.duration});
     if ((step.others & plan.members()) == 0) continue;
-    rows.back().advice = "act only if one path can fail alone, as in a mesh or by a firewall rule";
+    rows.back().advice =
+        "this matters only if a single path between two nodes can fail, for example in a mesh "
+        "network or because of a firewall rule";
     rows.back().has_partial_links = true;
   }
   std::map<RowKind::For, std::vector<Subject>> subjects;

@@ -49,13 +49,13 @@ std::string NamesOfNodes(const ClusterPlan& plan, NodeSet nodes) {
 std::string_view FateWithoutQuorum(const UserFiles& files) {
   const ClusterPlan& plan = files.plan;
   const std::string policy = files.Property("no-quorum-policy");
-  if (files.guesses_watchdog) return "lose quorum, and with HA their watchdogs reset them";
+  if (files.guesses_watchdog) return "lose quorum, and Proxmox HA resets them";
   if (plan.watchdog != 0) return "are reset by their watchdogs";
   if (plan.cib.empty()) return "lose quorum";
   if (HasDisklessSbd(plan)) return "are reset by sbd";
   constexpr std::pair<std::string_view, std::string_view> kPolicies[] = {
-      {"ignore", "go on without quorum"},
-      {"freeze", "keep their resources, but take over none"},
+      {"ignore", "continue without quorum"},
+      {"freeze", "keep their resources, but do not take over any others"},
       {"demote", "demote or stop their resources"},
       {"suicide", "fence themselves"}};
   for (const auto& [name, words] : kPolicies) {
@@ -69,23 +69,23 @@ std::string SpareVotes(const UserFiles& files, const Voting& voting) {
   const int all = std::popcount(present);
   const int spare = NodesToSpare(voting, files.plan.members(), present);
   const std::string missing = NamesOfNodes(files.plan, files.missing.voters);
-  if (spare < 0) return "to spare: no node; there is no quorum without " + missing;
+  if (spare < 0) return "redundancy: none; there is no quorum without " + missing;
   // A node in standby or without pacemaker votes, but cannot be the last node that runs resources.
   const NodeSet idle = (files.missing.nodes | files.missing.in_standby) & present;
   const int working = all - std::popcount(idle);
-  std::string text =
-      fmt::format("to spare: {} of {}", std::clamp(working - 1, 0, spare), Count(all, "node"));
-  if (!missing.empty()) text += " without " + missing;
+  std::string text = fmt::format("redundancy: {} of {} may fail", std::clamp(working - 1, 0, spare),
+                                 Count(all, "node"));
+  if (!missing.empty()) text += " (not counting " + missing + ")";
   if (idle != 0 && working - 1 <= spare)
     return text + "; no resource can run on " + NamesOfNodes(files.plan, idle);
-  if (voting.features.device) text += " while the quorum device votes";
+  if (voting.features.device) text += " while the quorum device is available";
   if (spare + 1 == all)
     return text + (spare > 0 && voting.waits_for_all()
-                       ? "; if the last one reboots, it waits for all"
+                       ? "; if the last node then reboots, it waits for all the others"
                        : "");
-  if (voting.features.last_man_standing && all > 3) text += ", and more one by one";
+  if (voting.features.last_man_standing && all > 3) text += ", or more if they fail one at a time";
   const bool are_equal = voting.has_one_vote_each() && !voting.features.tie_breaker;
-  return text + fmt::format("; {}if {} node goes, the rest {}", are_equal ? "" : "at worst, ",
+  return text + fmt::format("; {}if {} node fails, the rest {}", are_equal ? "" : "at worst, ",
                             spare == 0 ? "a" : "another", FateWithoutQuorum(files));
 }
 
@@ -145,7 +145,7 @@ std::vector<std::string> SparesOf(const UserFiles& files, const SchedulerAnswer&
   AppendResourcesWithOneNode(files, answer, single);
   if (const auto& dlms = files.missing.unfenced_dlms; !dlms.empty())
     AddListed(single, Few(dlms, kMostSpareNames) + " cannot work without fencing", "; ");
-  if (!single.empty()) lines.push_back("no spare: " + single);
+  if (!single.empty()) lines.push_back("single points of failure: " + single);
   return lines;
 }
 

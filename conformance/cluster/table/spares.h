@@ -1,6 +1,6 @@
 // How much redundancy a cluster has, by its votes and by where pacemaker could run its resources.
 //
-//   SparesOf(files, answer)[1] == "no spare: corosync has only one link; ..."
+//   SparesOf(files, answer)[1] == "single points of failure: corosync has only one link; ..."
 #pragma once
 
 #include <string>

@@ -17,16 +17,17 @@ TEST(Spares, FollowFromTheVotes) {
     files.voting = voting;
     return SparesOf(files, {}).at(0);
   };
-  const std::string stop = " node goes, the rest stop their resources";
-  EXPECT_EQ(with({{1, 1}}), "to spare: 0 of 2 nodes; if a" + stop);
-  EXPECT_EQ(with({{1, 1, 1, 1}}), "to spare: 1 of 4 nodes; if another" + stop);
-  EXPECT_EQ(with({{1, 2, 1}}), "to spare: 0 of 3 nodes; at worst, if a" + stop);
+  const std::string stop = " node fails, the rest stop their resources";
+  EXPECT_EQ(with({{1, 1}}), "redundancy: 0 of 2 nodes may fail; if a" + stop);
+  EXPECT_EQ(with({{1, 1, 1, 1}}), "redundancy: 1 of 4 nodes may fail; if another" + stop);
+  EXPECT_EQ(with({{1, 2, 1}}), "redundancy: 0 of 3 nodes may fail; at worst, if a" + stop);
   EXPECT_EQ(with({.votes = {1, 1}, .features = {.tie_breaker = true, .ids = {2, 1}}}),
-            "to spare: 0 of 2 nodes; at worst, if a" + stop);
+            "redundancy: 0 of 2 nodes may fail; at worst, if a" + stop);
   EXPECT_TRUE(with({.votes = {1, 1}, .two_node = true})
-                  .starts_with("to spare: 1 of 2 nodes; if the last one reboots"));
-  EXPECT_EQ(with({.votes = {1, 1, 1, 1}, .features = {.device = true, .device_votes = 1}}),
-            "to spare: 2 of 4 nodes while the quorum device votes; if another" + stop);
+                  .starts_with("redundancy: 1 of 2 nodes may fail; if the last node then reboots"));
+  EXPECT_EQ(
+      with({.votes = {1, 1, 1, 1}, .features = {.device = true, .device_votes = 1}}),
+      "redundancy: 2 of 4 nodes may fail while the quorum device is available; if another" + stop);
 }
 
 // The notes and the lines on spares, for the nodes a to d.
@@ -53,18 +54,19 @@ TEST(Spares, LeaveOutNodesThatTheCibLacksOrHasAsOffline) {
   const std::string two_online =
       "<node_state uname='a' in_ccm='true' crmd='online'/><node_state uname='b' in_ccm='17' "
       "crmd='17'/>";
-  EXPECT_THAT(SparesWith(four, ""), testing::StartsWith("\nto spare: 1 of 4 nodes;"));
-  EXPECT_THAT(SparesWith("", ""), testing::StartsWith("\nto spare: 1 of 4 nodes;"));
-  EXPECT_THAT(SparesWith(three, ""), HasSubstr("d is only in corosync.conf"));
-  EXPECT_THAT(SparesWith(three, ""), HasSubstr("to spare: 0 of 3 nodes without d;"));
+  EXPECT_THAT(SparesWith(four, ""), testing::StartsWith("\nredundancy: 1 of 4 nodes may fail;"));
+  EXPECT_THAT(SparesWith("", ""), testing::StartsWith("\nredundancy: 1 of 4 nodes may fail;"));
+  EXPECT_THAT(SparesWith(three, ""), HasSubstr("d is in corosync.conf but not in the CIB"));
+  EXPECT_THAT(SparesWith(three, ""),
+              HasSubstr("redundancy: 0 of 3 nodes may fail (not counting d);"));
   const std::string offline =
       SparesWith(four, two_online + "<node_state uname='c' in_ccm='0' crmd='0'/>");
   const std::string standby = SetOf("instance", Pair("standby", "on")) + "</node>";
   EXPECT_THAT(SparesWith("<node uname='a'/><node uname='b'>" + standby + "<node uname='c'>" +
                              standby + "<node uname='d'>" + standby,
                          ""),
-              HasSubstr("to spare: 0 of 4 nodes; no resource can run on b, c, d"));
-  EXPECT_THAT(offline, HasSubstr("c is offline in the status"));
+              HasSubstr("redundancy: 0 of 4 nodes may fail; no resource can run on b, c, d"));
+  EXPECT_THAT(offline, HasSubstr("c is offline in the CIB's status"));
   EXPECT_THAT(offline, HasSubstr("there is no quorum without c, d"));
 }
 
@@ -97,8 +99,8 @@ TEST(Spares, NameWhatReliesOnOneLinkDeviceOrNode) {
     return SparesOf(files, SchedulerAnswer(answer));
   };
   EXPECT_EQ(with("", Boards(), "INFINITY").at(0),
-            "no spare: corosync has only one link; only one fence device for each node; vip can "
-            "run only on a");
+            "single points of failure: corosync has only one link; only one fence device for each "
+            "node; vip can run only on a");
   EXPECT_TRUE(with("rings: 2", Boards() + Board("all", ""), "100").empty());
 }
 

@@ -106,7 +106,7 @@ constexpr std::pair<std::string_view, std::string_view> kClausesInWords[] = {
     {"resource.once", "a resource runs twice"},
     {"quorum.split", "the cluster has a split brain"},
     {"fencing.all-off", "all nodes are off"},
-    {"fencing.loop", "a node is fenced again and again"},
+    {"fencing.loop", "a node is fenced repeatedly"},
     {"resource.nowhere", "a resource runs nowhere"},
     {"fencing.fails", "fencing fails"},
     {"fencing.healthy", "a healthy node is fenced"},
@@ -155,11 +155,11 @@ std::string FormatProblem(const FailureRow& row, bool has_helping_remedy) {
       row.severity == Severity::kUnstable   ? "the membership is unstable"
       : row.severity == Severity::kDegraded ? "the cluster does not recover fully by itself"
       : row.outage_lasts                    ? "the service stays down"
-                                            : "the service is down until nodes have booted";
+                                            : "the service is down until the nodes have rebooted";
   std::string text =
       "worst problem: " + (row.number == 0 ? "even without a failure" : "if " + row.failure()) +
-      ", " + (words.empty() ? std::string(warning) : words) + (row.needs_guess ? ", with HA" : "") +
-      "\n  what happened: " + row.course + "\n";
+      ", " + (words.empty() ? std::string(warning) : words) +
+      (row.needs_guess ? " (assuming Proxmox HA)" : "") + "\n  what happened: " + row.course + "\n";
   std::vector<std::string> told;
   return has_helping_remedy ? text : text + RemarksAndAdviceLines(row, told);
 }
@@ -281,20 +281,20 @@ std::string FormatMargin(const Margin& margin) {
   return margin.what + ": " +
          (margin.fenced_ms == 0 ? "at least " + safe
           : margin.safe_ms == 0 ? "less than " + fenced
-                                : safe + "; " + fenced + " ends with fencing");
+                                : safe + "; " + fenced + " leads to fencing");
 }
 
 std::string FormatRepeats(const FailureTable& table) {
   int64_t runs = 0;
   for (const FailureRow& row : table.rows) runs += row.runs - 1;
-  if (runs == 0) return "each row has run once, at one moment";
+  if (runs == 0) return "each row was run only once";
   const auto rows = std::ranges::count_if(table.rows, [](auto& row) { return row.runs > 1; });
   const bool has_short =
       std::ranges::any_of(table.rows, [](auto& row) { return row.short_runs > 0; });
   return fmt::format(
-      "{} of {} at other moments; a row shows its worst run{}", Count(runs, "more run"),
-      Count(rows, "row"),
-      has_short ? "; in rows that are ok, a fenced node's return was tried once" : "");
+      "repeated {} with different timing ({}); each row shows its worst run{}", Count(rows, "row"),
+      Count(runs, "extra run"),
+      has_short ? "; in some ok rows, only the first run lets the fenced node reboot" : "");
 }
 
 std::string LastLineOfTable(const FailureTable& table) {
@@ -304,19 +304,19 @@ std::string LastLineOfTable(const FailureTable& table) {
   };
   const bool has_none = rows.front().number == 0;
   if (has_none && rows.front().severity == Severity::kFinding)
-    return "the cluster has findings without any failure, so none was tried";
+    return "the cluster has findings without any failure, so no failure was injected";
   const std::string failures = Count(std::ssize(rows) - (has_none ? 1 : 0), "failure");
   std::string line = count(Severity::kFinding) > 0
                          ? fmt::format("findings in {} of {}", count(Severity::kFinding), failures)
                      : count(Severity::kDown) > 0 ? "no finding in " + failures
                                                   : "nothing found in " + failures;
   if (const auto guessed = std::ranges::count(rows, true, &FailureRow::needs_guess); guessed > 0) {
-    line += fmt::format(", in {} only by the guess of HA", guessed);
-    if (!table.is_strict) line += ", which counts only with --strict";
+    line += fmt::format(", {} of them only with Proxmox HA", guessed);
+    if (!table.is_strict) line += " (counted only with --strict)";
   }
   if (const auto excused = std::ranges::count(rows, true, &FailureRow::needs_strict);
       excused > 0 && !table.is_strict)
-    line += fmt::format(", of which only --strict counts {}", excused);
+    line += fmt::format(", {} of them counted only with --strict", excused);
   for (const Severity severity :
        {Severity::kDown, Severity::kDegraded, Severity::kUnstable, Severity::kNotJudged}) {
     if (count(severity) == 0) continue;

@@ -25,9 +25,9 @@ inline namespace cluster {
                                        std::string (*fit)(const std::string&));
 // Says whether the remedy was tried, and with which result: "tried, and it helps: ...".
 [[nodiscard]] std::string FormatTrial(const Remedy& remedy);
-// Says how long the fault can last without fencing: "WHAT: 3.0 s; 3.5 s ends with fencing".
+// Says how long the fault can last without fencing: "WHAT: 3.0 s; 3.5 s leads to fencing".
 [[nodiscard]] std::string FormatMargin(const Margin& margin);
-// Says how often rows were repeated: "70 more runs of 21 rows at other moments; ...".
+// Says how often rows were repeated: "repeated 21 rows with different timing ...".
 [[nodiscard]] std::string FormatRepeats(const FailureTable& table);
 // The summary of a table: "findings in 2 of 27 failures; down: 1 (alpha dies)".
 [[nodiscard]] std::string LastLineOfTable(const FailureTable& table);

@@ -216,7 +216,9 @@ ErrorOr<DebugStop> PlaceInTrace(const ClusterTrace& trace, DebugStop place) {
     const ClusterEvent* const finding =
         crash == trace.events.end() ? trace.First(EventKind::kFinding) : &*crash;
     if (finding == nullptr)
-      return Error("the run has no finding; expected a place, such as --gdb=fault or --gdb=10s");
+      return Error(
+          "the run has no finding to stop at; specify where to stop, such as --gdb=fault or "
+          "--gdb=10s");
     DebugStop found = ParseDebugPlace(DebugPlaceOf(trace, *finding)).value_or(place);
     if (!place.node.empty()) found.node = place.node;
     if (!place.node.empty() || !place.process.empty()) found.process = place.process;
@@ -228,7 +230,7 @@ ErrorOr<DebugStop> PlaceInTrace(const ClusterTrace& trace, DebugStop place) {
   const auto in_line = is_line ? EventAtTraceLine(trace, place.line) : std::nullopt;
   const ClusterEvent* const event = in_line ? &*in_line : trace.First(EventKind::kStep);
   if (is_line && !in_line) return Error(WhyNotReached(place));
-  if (event == nullptr) return Error("the plan has no step");
+  if (event == nullptr) return Error("the plan has no steps");
   place.kind = DebugStop::kTime;
   place.at = event->at - trace.formed();
   if (place.node.empty() && event->node != kNoNode) place.node = trace.NameOf(event->node);
@@ -320,14 +322,15 @@ ErrorOr<int> SaveAndReportFailedRun(const ClusterOptions& options, const Cluster
   }
   const bool is_found = !run.trace.findings(options.search.clause).empty();
   Inform(std::string("cmapsim: ") + (is_found ? "found" : "stopped") + " in run " +
-         std::to_string(number) + (saved ? "; this repeats it:" : ""));
+         std::to_string(number) + (saved ? "; to reproduce it:" : ""));
   if (saved)
     Inform("replay: " + OwnCommand() + " cluster" + builds.words + " " + AbsoluteWord(path));
   auto status =
       WriteTraceAndVerdict(options, plan, run, builds, {builds.words, saved ? path : "-"});
   if (!saved) Inform("cmapsim: the results are not complete: " + saved.error());
   // The search had a finding in this run, so it is an error if the rerun has no finding.
-  if (status == kConforms) return Error("run " + std::to_string(number) + " did not repeat itself");
+  if (status == kConforms)
+    return Error("run " + std::to_string(number) + " had a different result when it was rerun");
   return status;
 }
 
@@ -408,7 +411,7 @@ ErrorOr<int> RunPlanRepeatedly(ClusterOptions& options, const ClusterPlanFile& f
   }
   results.identity = IdentityOfClusters(search, builds, file.plan);
   if (!search.reference.empty()) {
-    Inform("cmapsim: the same runs on the reference");
+    Inform("cmapsim: repeating the same runs on the reference build");
     const PlanDirectory of_reference(directory + "-reference", OwnerOfSearch(search));
     settings.directory = of_reference.path();
     settings.limits.duration = 0;
@@ -492,41 +495,40 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
       line.AddSubcommand("cluster", "Run a cluster of real corosync daemons and inject failures");
   cluster
       .AddOption("plan", takes::kPlanOrFiles, options->files,
-                 "The cluster and its steps; - reads standard input. Or a corosync.conf, a CIB and "
-                 "optionally sbd's settings, or a backup or a report that has them, to try each "
-                 "single failure")
+                 "The plan to run; - reads standard input. To make the table of failures instead, "
+                 "give a corosync.conf, a CIB and optionally sbd's settings, or a backup or report "
+                 "that contains them")
       .Required();
   cluster.SetForms({.usual = kRunCluster});
   AddSearchOptions(cluster, options->search);
   AddClusterRules(cluster);
   cluster.AddFlag("--each-failure", options->table.each_failure,
-                  "Make the table of failures for the plan's cluster, in place of its steps");
+                  "Make the table of failures for the plan's cluster instead of running its steps");
   cluster.AddFlag("--strict", options->table.strict,
                   "Exit with 1 if a row of the table is down, degraded or unstable, unless the "
-                  "plan allows it; and with 2 if a setting or a part of a step has no effect");
-  cluster.AddFlag(
-      "--margins", options->table.margins,
-      "With the table, find the longest pause and cut, and the slowest sbd disk, that end "
-      "without fencing");
+                  "plan allows it. Exit with 2 if a setting or a part of a step has no effect");
+  cluster.AddFlag("--margins", options->table.margins,
+                  "With the table, also find the longest node pause, the longest network outage "
+                  "and the slowest sbd disk that do not lead to fencing");
   AddWritableOption(cluster);
   cluster
       .AddOption("--trace", takes::kPath, options->trace,
-                 "Write the events to PATH, for `cmapsim report`; of several runs, the last one's")
+                 "Write the trace to PATH, for `cmapsim report`. With several runs, write only the "
+                 "last run's trace")
       .OmitFromRerunCommand();
   cluster
       .AddOption("--world-log", takes::kPath, options->log,
-                 "Write each system call of all nodes to PATH")
+                 "Log the system calls of all nodes to PATH")
       .OmitFromRerunCommand();
   cluster
       .AddFlag("-v", options->search.verbose,
-               "Also show the daemons' logs, and who is in the CPG group; with the table, all rows "
-               "in full, and how to replay them")
+               "Also show the daemons' logs and the members of the CPG group. With the table, show "
+               "all rows in full, and the commands that replay them")
       .OmitFromRerunCommand();
   AddDebugOptions(cluster, options->debug);
   cluster.SetFooter(
-      "With --cluster, the commands fuzz, sweep, shrink and check are about clusters.\n"
-      "docs/clusters/guides/failures.md is about your own cluster, with its corosync.conf and its "
-      "CIB.\n\n"
+      "With --cluster, the commands fuzz, sweep, shrink and check also test clusters.\n"
+      "To test your own corosync.conf and CIB, see docs/clusters/guides/failures.md.\n\n"
       "Examples:\n"
       "  cmapsim cluster fixtures/clusters/partition.yaml\n"
       "  cmapsim fuzz --cluster --help");

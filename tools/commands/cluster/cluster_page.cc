@@ -152,7 +152,7 @@ std::string HtmlOfTimeline(const FailureRow& row) {
       html += picture.figure;
       events = std::move(picture.events);
     }
-    html += "</div><details><summary>each event, and the command that repeats the run</summary>" +
+    html += "</div><details><summary>all events, and the command that replays the run</summary>" +
             events + HtmlElement("code", row.replay) + "</details>";
   }
   return html + "</section>\n";
@@ -173,7 +173,7 @@ std::string FormatTablePage(const RecordedTarget& results) {
   page += HtmlOfRemedies(table) + HtmlElement("h2", "Failures") + HtmlOfRows(table);
   if (!table.margins.empty()) page += HtmlElement("h2", "Margins");
   for (const Margin& margin : table.margins) page += HtmlElement("p", FormatMargin(margin));
-  page += HtmlElement("h2", "What was replaced, and so not tested") +
+  page += HtmlElement("h2", "What was simulated, and therefore not tested") +
           HtmlElement("p", "The machines, their network, disks and watchdogs are simulated.");
   for (const std::string& note : table.notes) page += HtmlElement("p", note);
   page += HtmlElement("h2", "The worst run of each row") + std::string(PictureKey());
@@ -210,8 +210,9 @@ ErrorOr<std::string> PageOfClusters(const std::vector<ResultFile>& files,
         if (finding.plan.empty() && finding.trace.empty()) continue;
         auto trace = ParseClusterTrace(fmt::format("{}\n", fmt::join(finding.trace, "\n")));
         if (!trace) {
-          return Error(file.path +
-                       ": is damaged; expected what `check --cluster --format=json` writes");
+          return Error(
+              file.path +
+              ": the file is corrupt; expected the output of `check --cluster --format=json`");
         }
         traces.push_back(
             {finding.id + ", corosync " + target.version, finding.replay, std::move(*trace)});

@@ -7,24 +7,30 @@ inline namespace tools {
 namespace {
 
 void AddRulesOfCluster(CommandLine& line) {
-  line.Needs({"--margins"}, {kTableOfFailures}, "expected --each-failure, too");
-  line.Excludes({"--trace", "--world-log"}, {kTableOfFailures},
-                "they are for one plan, and each row gets a trace of its own");
-  line.Excludes({"--gdb", "--core"}, {kTableOfFailures, kSeveralRuns},
-                "they are for one run; expected a plan, without --runs, --for and --shard");
-  line.Excludes({"--reference"}, {kTableOfFailures}, "it counts the runs of one plan");
-  line.Needs({"--reference"}, {kSeveralRuns}, "it counts them; expected --runs=N, such as 24");
+  line.Needs({"--margins"}, {kTableOfFailures}, "add --each-failure");
+  line.Excludes(
+      {"--trace", "--world-log"}, {kTableOfFailures},
+      "the option applies to a single plan, and the table saves a separate trace for each row");
+  line.Excludes(
+      {"--gdb", "--core"}, {kTableOfFailures, kSeveralRuns},
+      "only a single run can be debugged; give a plan, and omit --runs, --for and --shard");
+  line.Excludes({"--reference"}, {kTableOfFailures}, "it compares repeated runs of a single plan");
+  line.Needs({"--reference"}, {kSeveralRuns},
+             "it compares how often each finding occurs; add --runs=N, such as --runs=24");
   line.Excludes({"--shard", "--trace", "--world-log", "-v"}, {"--reference"},
-                "all runs are made on both builds, and only counted");
-  line.Excludes({"--real-time"}, {kTableOfFailures}, "it runs one plan");
-  line.Excludes({"--gdb", "--core", "--world-log"}, {"--real-time"}, "it needs the simulator");
-  line.Excludes({"--writable"}, {"--real-time"}, "real nodes change no file of the machine");
-  line.Needs({"--shard"}, {"--runs", "--for", kTableOfFailures}, "a single run cannot be divided");
-  line.Needs({"--jobs", "--for"}, {kSeveralRuns, kTableOfFailures}, "the plan runs once");
+                "all runs are made on both builds, and only their findings are counted");
+  line.Excludes({"--real-time"}, {kTableOfFailures}, "only a single plan can run in real time");
+  line.Excludes({"--gdb", "--core", "--world-log"}, {"--real-time"},
+                "this option needs the simulator");
+  line.Excludes({"--writable"}, {"--real-time"},
+                "in real time, nodes cannot modify files on this machine");
+  line.Needs({"--shard"}, {"--runs", "--for", kTableOfFailures},
+             "a single run cannot be split into shards");
+  line.Needs({"--jobs", "--for"}, {kSeveralRuns, kTableOfFailures}, "the plan runs only once");
   line.Needs({"--findings"}, {kSeveralRuns, kTableOfFailures},
-             "a single run saves nothing, but --trace writes its events");
-  line.Excludes({"-v"}, {kSeveralRealRuns}, "they are only counted");
-  line.Excludes({"-v"}, {"--format=json", "--format=junit"}, "it adds to the text");
+             "a single run saves no findings; use --trace to save its events");
+  line.Excludes({"-v"}, {kSeveralRealRuns}, "only their findings are counted");
+  line.Excludes({"-v"}, {"--format=json", "--format=junit"}, "it affects only the text format");
 }
 
 }  // namespace
@@ -42,13 +48,15 @@ void AddClusterRules(CommandLine& line) {
         .OnlyNote();
   }
   if (is_for(kFuzzClusters))
-    line.Needs({"--faults"}, {"file"}, "it selects the faults that follow your steps");
+    line.Needs({"--faults"}, {"file"},
+               "it selects the faults that are added after your plan's steps");
   if (is_for(kCheckClusters)) {
-    line.Excludes({"--reference"}, {"--bisect=mended"},
-                  "that needs the findings that an unfixed build has, too");
+    line.Excludes(
+        {"--reference"}, {"--bisect=mended"},
+        "that bisection must also count the findings that an unfixed reference build has");
   }
   if (is_for(kCheckClusters | kSweepCluster | kFuzzClusters))
-    line.Excludes({"--shrink-runs"}, {"--bisect"}, "a bisection shrinks nothing");
+    line.Excludes({"--shrink-runs"}, {"--bisect"}, "a bisection does not shrink its findings");
   line.OnlyFor(line.forms().all());
 }
 

@@ -65,10 +65,11 @@ std::string DetailsOf(const SavedRun& run, const Builds& builds) {
 
 std::string NoteOnAssumedTimes(const ClusterPlan& plan) {
   return fmt::format(
-      "agents are replaced, and the times assume {} for each start, stop and promotion, {} for "
-      "fencing by power, and {}",
+      "the agents are simulated; the times assume {} for each start, stop and promotion, {} for "
+      "power fencing, and {}",
       FormatTenths(kStandInTime), FormatTenths(kPowerSwitchTime),
-      plan.boot == kNeverBoots ? "no boot" : FormatTenths(plan.boot) + " for a boot");
+      plan.boot == kNeverBoots ? "that nodes do not reboot"
+                               : FormatTenths(plan.boot) + " for a boot");
 }
 
 std::string NoteOnProxmox(const ClusterPlan& plan) {
@@ -76,8 +77,8 @@ std::string NoteOnProxmox(const ClusterPlan& plan) {
   const std::string path = std::filesystem::path(plan.configuration)
                                .lexically_proximate(std::filesystem::current_path(error));
   return fmt::format(
-      "this looks like Proxmox VE, which is a guess, so the nodes have the watchdog that its HA "
-      "arms; for a cluster without HA, run:\n  printf %s {} | {} cluster --each-failure -",
+      "this looks like Proxmox VE, so cmapsim assumes that you use HA, and gives each node a "
+      "watchdog; if you do not use HA, run:\n  printf %s {} | {} cluster --each-failure -",
       ShellWord("{cmapsim: 1, talk: none, configuration: " +
                 FormatScalar(path.starts_with("..") ? plan.configuration : path) + "}"),
       OwnCommand());
@@ -111,12 +112,12 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
                             const SearchOptions& options, const TableOptions& table_options,
                             bool has_unused) {
   const ClusterPlan& plan = file.plan;
-  if (!plan.steps.empty()) PrintNotes({"the table leaves the plan's own steps out"});
-  if (plan.until != 0) PrintNotes({"the table leaves the plan's `until` out"});
+  if (!plan.steps.empty()) PrintNotes({"the table of failures ignores the plan's steps"});
+  if (plan.until != 0) PrintNotes({"the table of failures ignores the plan's `until`"});
   const auto files = FilesOfTable(plan, file.lacks_plan, builds);
   if (!files) return Error(files.error());
   if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && files->plan.watchdog == 0)
-    return Error("--margins: this cluster has no fencing; expected a CIB, sbd or `watchdog`");
+    return Error("--margins: this cluster has no fencing; add a CIB, sbd or `watchdog`");
   const PlanDirectory own(
       options.findings + "/failures-" +
           Sha256Hex(FormatClusterPlan(files->guesses_watchdog ? files->plan : plan)).substr(0, 8),
@@ -167,8 +168,9 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
   results.identity = IdentityOfTable(recorded, builds, file);
   if (WriteFindingFile(recorded.json, FormatJson({Concluded(results)}))) {
     if (options.verbose)
-      Inform("cmapsim: each row has its plan and its trace in " + AbsoluteWord(directory));
-    fmt::print(stderr, "cmapsim: for a page with each run:\n  {} report --output=table.html {}\n",
+      Inform("cmapsim: the plan and trace of each row are in " + AbsoluteWord(directory));
+    fmt::print(stderr,
+               "cmapsim: to create an HTML report, run:\n  {} report --output=table.html {}\n",
                OwnCommand(), ShellWord(recorded.json));
   }
   // Print the advice and the verdict last, so that they stay on the screen.

@@ -35,8 +35,8 @@ inline namespace tools {
 namespace {
 
 constexpr char kExpectedFiles[] =
-    "; expected one plan, or a corosync.conf, what `cibadmin -Q` writes, and optionally sbd's "
-    "settings and the output of `sbd dump`, or an archive of them";
+    "; expected one plan, or a corosync.conf and optionally a CIB (from `cibadmin -Q`), sbd's "
+    "settings and the output of `sbd dump`, or an archive of these files";
 
 ErrorOr<ClusterFiles> ClusterFilesAt(const std::string& path) {
   if (IsPacked(path)) {
@@ -44,7 +44,8 @@ ErrorOr<ClusterFiles> ClusterFilesAt(const std::string& path) {
     // Do not list an archive with several files as sbd's dump, because the plan's parser searches
     // each archive for a dump anyway.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbdDump);
-    if (files && files->empty()) return Error(path + ": has no corosync.conf and no CIB");
+    if (files && files->empty())
+      return Error(path + ": contains neither a corosync.conf nor a CIB");
     // Do not list the archive as sbd's settings either, because any machine with sbd has that file.
     // The plan's parser reads the settings from the archive if the CIB needs sbd.
     if (files && files->size() > 1) files->erase(ClusterFileKind::kSbd);
@@ -55,7 +56,7 @@ ErrorOr<ClusterFiles> ClusterFilesAt(const std::string& path) {
   if (const auto kind = KindOfText(*text)) return ClusterFiles{{*kind, {}}};
   const std::string advice = AdviceOnShownCib(*text);
   return Error(path + ": " +
-               (advice.empty() ? "is of an unknown type" + std::string(kExpectedFiles) : advice));
+               (advice.empty() ? "unrecognised file type" + std::string(kExpectedFiles) : advice));
 }
 
 // Returns a plan for the files of a real cluster. The content of each file tells its kind. A plan
@@ -68,12 +69,12 @@ ErrorOr<std::string> PlanForFiles(const std::vector<std::string>& paths, PlanSou
     if (!files) return Error(files.error());
     for (const auto& [kind, file] : *files) {
       if (!(file.member.empty() ? given : members).emplace(kind, path).second)
-        return Error(path + ": is the second of its kind" + kExpectedFiles);
+        return Error(path + ": a file of this kind was already given" + kExpectedFiles);
     }
   }
   given.merge(members);
   if (!given.contains(ClusterFileKind::kConfiguration))
-    return Error("the cluster's corosync.conf is missing; expected it beside " + paths[0]);
+    return Error("the cluster's corosync.conf is missing; pass it together with " + paths[0]);
   if (const auto dump = given.extract(ClusterFileKind::kSbdDump)) source.sbd_dump = dump.mapped();
   constexpr std::array kFields = {"configuration", "cib", "sbd"};
   std::string plan = "cmapsim: 1\ntalk: none\n";
@@ -98,15 +99,16 @@ std::vector<std::string> NotesOnMembers(const ClusterPlan& plan, const PlanSourc
   }
   std::vector<std::string> notes;
   for (const auto& [path, members] : taken)
-    notes.push_back(fmt::format("{}: took {}", path, members));
+    notes.push_back(fmt::format("{}: using {}", path, members));
   return notes;
 }
 
 std::string NoteOnMsgwait(const ClusterPlan& plan, bool lacks_plan) {
   const std::string dump = fmt::format("`sbd{} dump`", OptionsForSbdDisks(plan));
-  return fmt::format("sbd's msgwait is assumed to be {} s, unless {}", plan.OfSbd(kSbdMsgwait),
-                     lacks_plan ? "you add a file with the output of " + dump
-                                : "the plan's `sbd` has the `msgwait` that " + dump + " shows");
+  return fmt::format(
+      "sbd's msgwait is assumed to be {} s; to use your own value, {}", plan.OfSbd(kSbdMsgwait),
+      lacks_plan ? "also pass a file with the output of " + dump
+                 : "copy `msgwait` from the output of " + dump + " into the plan's `sbd`");
 }
 
 // Tells whether a command of the plan may register a quorum device. It is false only if a whole run
@@ -125,13 +127,13 @@ bool MayRegisterDevice(const ClusterPlan& plan, Builds builds) {
 // but a report must not say that it holds.
 std::string_view WhyNeverJudged(const std::string& id, const ClusterPlan& plan) {
   if (!plan.tools && (id == "links.status/cfgtool" || id == "members.answers/quorumtool"))
-    return "lacks `tools: true`";
+    return "does not set `tools: true`";
   for (const PlannedResource& resource : plan.resources) {
     const std::string name = WordForId(resource.id);
     if (id == "resource.outage/" + name && !resource.longest_outage)
-      return "gives that resource no `longest_outage`";
+      return "does not set `longest_outage` for that resource";
     if (id == "resource.place/" + name && !resource.runs_on && !resource.promoted_on)
-      return "gives that resource neither `runs_on` nor `promoted_on`";
+      return "sets neither `runs_on` nor `promoted_on` for that resource";
   }
   for (const Service service :
        {Service::kQnetd, Service::kQdevice, Service::kSbd, Service::kPacemaker}) {
@@ -256,9 +258,11 @@ bool PrintNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUs
     has_unused |= PrintNotes(NotesOnNodelist(plan, file.source, configuration));
   }
   if (NeedsOtherBuild(plan) && !builds.has_other)
-    has_unused |= PrintNotes({"without --other=BUILD, the other build is the first one"});
+    has_unused |= PrintNotes(
+        {"`build: other` has no effect without --other=BUILD, so all nodes run the same build"});
   if (builds.real_time && plan.clock_offset != 0)
-    has_unused |= PrintNotes({"`clock_offset` has no effect: real nodes have the machine's date"});
+    has_unused |=
+        PrintNotes({"`clock_offset` has no effect: in real time, nodes use this machine's clock"});
   return has_unused;
 }
 

@@ -52,7 +52,7 @@ enum class ClusterPlanUse : uint8_t { kAsWritten, kExtended, kTable, kBriefTable
 bool PrintNotes(const ClusterPlanFile& file, const Builds& builds, ClusterPlanUse use);
 
 inline constexpr char kNotesAreStrict[] =
-    "--strict: the notes on what has no effect make the status 2";
+    "--strict: a setting or a part of the plan has no effect; see the notes above";
 // Says what of the environment does not reach the builds, and what sanitizers cannot see.
 void PrintNotesOnBuilds(const Builds& builds);
 

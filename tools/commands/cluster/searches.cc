@@ -55,9 +55,10 @@ GeneratorOptions OptionsOfGeneratedClusters(const SearchOptions& options, const 
     generation.has_tools &= FindInDirectories(name, std::string(kPathOfSystemd)).has_value();
   }
   if (!missing.empty() && (!generation.has_tools || options.builds.corosync != kMachinesCorosync))
-    PrintNotes({"the build has no " + missing + ", so generated runs judge " +
-                (generation.has_tools ? "what this machine's tools show" : "no tools") +
-                "; to test its own, give --corosync a directory that has them"});
+    PrintNotes({"the build has no " + missing + ", so generated runs " +
+                (generation.has_tools ? "use the tools installed on this machine"
+                                      : "do not test these tools") +
+                "; to test the build's own tools, give --corosync a directory that contains them"});
   return generation;
 }
 
@@ -111,7 +112,7 @@ ErrorOr<void> SelectFaults(std::string_view globs, GeneratorOptions& generation)
   if (generation.left_out.empty() ||
       std::ranges::any_of(std::span(steps).subspan(generation.base->steps.size()), is_fault))
     return {};
-  return Error("none of these is injected into this plan; expected other kinds");
+  return Error("none of these faults can be injected into this plan; select other kinds");
 }
 
 ErrorOr<void> CheckIdsOfGenerated(const std::string& glob, const GeneratorOptions& generation) {
@@ -208,7 +209,7 @@ ErrorOr<int> FuzzClusters(SearchOptions& options, const std::string& corosync,
 
 ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
                           std::vector<std::string>& files) {
-  if (files.size() != 1) return Error("expected one plan: the cluster and its steps");
+  if (files.size() != 1) return Error("expected exactly one cluster plan");
   const auto builds = PrepareBuilds(options, corosync);
   if (!builds) return Error(builds.error());
   const auto file = ReadPlanAndPrintNotes(options, files, *builds, ClusterPlanUse::kAsWritten);
@@ -219,7 +220,9 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
   if (!first_run) return Error(first_run.error());
   std::vector<ClusterPlan> plans = SweptPlans(plan, *first_run);
   if (plans.empty()) {
-    return Error(files[0] + ": the membership never changes; expected a step such as cut or kill");
+    return Error(files[0] +
+                 ": the membership never changes, so there is nothing to sweep; add a step such as "
+                 "cut or kill");
   }
   plans.insert(plans.begin(), plan);
   if (auto kept = SavePlanIfReadFromStream(plan, options.findings, files); !kept)
@@ -277,7 +280,8 @@ ErrorOr<int> ShrinkCluster(SearchOptions& options, const std::string& corosync,
   const auto trace = RunUnchangedPlan(options, *file, *builds);
   if (!trace) return Error(trace.error());
   const std::vector<ev::Finding> findings = trace->findings(options.clause);
-  if (findings.empty()) return Error(plan + ": shows no finding; there is nothing to shrink");
+  if (findings.empty())
+    return Error(plan + ": the plan produces no finding, so there is nothing to shrink");
   const std::string& id = findings.front().id;
   InstallInterruptHandlers();
   const auto runs = static_cast<int>(options.runs == 0 ? kShrinkingRuns : options.runs);

@@ -18,7 +18,7 @@ test_case 'with a CIB: rows, remedies and the page'
 with_cib 0 "$examples/fence-race.xml" 'hosts: [clients]
 resources: {vip: {reached_from: clients}}' --each-failure --runs=1 --shard=9/99 --findings="$work/clients" -v
 prints 'replay: '
-has_row 'alpha loses clients +vip is out of reach on alpha +lasts +down'
+has_row 'alpha loses clients +vip is unreachable on alpha +lasts +down'
 prints 'no remedy is known for: alpha loses clients'
 
 # The crash asks for a fencing that no device can do, so the start of this row never comes.
@@ -37,13 +37,15 @@ has_row 'alpha loses power and IPMI +fencing of alpha fails.* lasts +down'
 has_row 'the stop of vip fails +beta fences alpha; vip moves to beta .* ok, 2 of 2'
 in_order 'remedy.only-ipmi (' 'it helps' 'worst problem: if alpha is cut off, all nodes are off' \
   'remedy.fence-race (' 'pcs stonith update ipmi-alpha pcmk_delay_base=10s' \
-  'crm resource param ipmi-alpha set pcmk_delay_base 10s' 'all nodes off in 0 of 8 runs' 'alpha dies: 10.'
+  'crm resource param ipmi-alpha set pcmk_delay_base 10s' 'all nodes off in 0 of 8 runs' \
+  'the outage is 10.' 'if alpha dies'
 has_row '    stonith_admin --confirm=alpha'
 has_row 'the next start of vip fails +vip moves to beta .* ok'
 has_row 'the monitor of vip hangs \(31 s\) +vip comes back on alpha .* ok'
 has_row 'alpha returns behind a smaller MTU .* unstable.*' # udpu does not find the MTU of a path
-has_row '  act: remedy.only-ipmi.*'
-has_row 'no spare: corosync has only one link; only one fence device for each node'
+has_row '  action needed: see remedy.only-ipmi.*'
+has_row 'single points of failure: corosync has only one link; only one fence device for'
+has_row '  each node'
 [[ $out != *replay:* && $err != *'alpha dies'* ]] || fail "$last" 'tells of a row twice' "$out$err"
 (($(grep -c '^fencing.all-off/race' <<<"$out") == 1)) || fail "$last" 'expected one explanation' "$out"
 says 'the times assume 0.1 s'
@@ -68,7 +70,7 @@ test_case 'without a CIB'
 call 0 cluster "$work/plain.conf" --runs=1 --findings="$work/rows"
 has_row 'alpha or beta dies +no quorum +lasts +down'
 has_row 'alpha or beta hangs \(180 s\) +no quorum, then quorate: alpha beta +18[0-9.]+ s +ok'
-has_row 'alpha or beta shuts down and returns +no quorum, until that is undone +lasts +down'
+has_row 'alpha or beta shuts down and returns +no quorum, until the failure ends +lasts +down'
 in_order 'remedy.two-nodes' 'pcs quorum device add' 'not tried'
 says_last 'only quorum was tested'
 call 0 cluster "$examples/shop.conf" --runs=1 --shard=10/99 --findings="$work/rows"
@@ -89,13 +91,13 @@ has_row 'a dies +no quorum +lasts +down, allowed'
 table 2 'allow: a dyes' "${first[@]}"
 says 'did you mean "a dies"'
 pair 2 '' --margins
-says 'expected --each-failure'
+says 'add --each-failure'
 
 table 2 '' --margins
 says 'has no fencing'
 table 0 'watchdog: 6s' --margins --shard=1/99 --clause='quorum.*'
-has_row 'the longest pause of a node without fencing: [2-5].[0-9] s; [2-6].[0-9] s ends with fencing'
-has_row 'the longest cut without fencing: [1-5].[0-9] s; [1-6].[0-9] s ends with fencing'
+has_row 'the longest pause of a node without fencing: [2-5].[0-9] s; [2-6].[0-9] s leads to fencing'
+has_row 'the longest cut without fencing: [1-5].[0-9] s; [1-6].[0-9] s leads to fencing'
 
 test_case 'Proxmox VE'
 
@@ -107,7 +109,7 @@ test_case 'Proxmox VE'
 } >"$work/pve.conf"
 proxmox() { call "$1" cluster "$work/pve.conf" --runs=1 --findings="$work/pve" "${@:2}"; }
 proxmox 0 --shard=1/99 --junit="$work/pve.xml"
-says 'looks like Proxmox VE, which is a guess'
+says 'looks like Proxmox VE, so cmapsim assumes'
 has_row 'pve1 dies +pve2 is reset by its watchdog.*'
 prints 'fencing.all-off with HA'
 in_order 'pvecm qdevice setup' 'it helps'
@@ -119,7 +121,7 @@ proxmox 0 --shard=23/99 --strict
 in_order "the switch fails beyond" down 'remedy.second-link' 'it helps'
 
 table 0 '' --shard=1/99 --writable="$work/pve"
-says 'a checkpoint is refused'
+says 'cannot use a checkpoint'
 
 test_case 'what is refused'
 

@@ -71,14 +71,14 @@ prints '! resource.nowhere/no-quorum: vip runs nowhere'
 helps 'two_node: 1'
 sed 's/fence_ipmilan/fence_scsi/' "$examples/fence-race.xml" >"$work/scsi.xml"
 with_cib 0 scsi.xml 'steps: [{after: 1s, cut: beta}]'
-in_order ': from the storage' 'its own key is gone'
+in_order 'from the storage, with' 'its own key is gone'
 [[ $out != *'is off'* ]] || fail "$last" 'a node is off' "$out"
 
 test_case "a stop that hangs leads to fencing, and a fence device can share its node's power"
 
 with_cib 0 "$examples/fence-race.xml" 'resources: {vip: {runs_on: beta}}
 steps: [{hang: vip, operation: stop, on: alpha}, {after: 1s, fail: vip}]'
-in_order 'vip fails on alpha' 'the monitor of vip on alpha gives: not running' 'Timed Out' 'fences alpha'
+in_order 'vip fails on alpha' 'the monitor of vip on alpha returns: not running' 'Timed Out' 'fences alpha'
 with_cib 1 "$examples/fence-race.xml" 'resources: {ipmi-alpha: {host: alpha}}
 steps: [{after: 1s, kill: alpha}]'
 in_order 'the device does not answer' '! fencing.fails' '! resource.nowhere/fencing'
@@ -121,7 +121,7 @@ steps:
   - {after: 5s, fail: vip, operation: start}
   - {after: 6s, fail: vip}'
 in_order 'it has failed on alpha' 'not-beta)'
-says 'answer here even if their node is dead'
+says 'respond even if their node is dead'
 with_cib 1 unfenced.xml 'steps: [{after: 1s, run: pkill -9 -x corosync, on: alpha}]'
 [[ $out != *crm_simulate* ]] || fail "$last" "$out"
 
@@ -148,6 +148,6 @@ helps 'pcs stonith create pdu'
 says_last 'pacemaker has started no resource'
 cluster 2 "nodes: [a, b]
 cib: $examples/fence-race.xml"
-says 'has the node "alpha", and corosync has "a"'
+says 'has the node "alpha", but corosync has "a"'
 
 finish

@@ -30,6 +30,8 @@ cib() {
 device() { echo "<primitive id='fence' class='stonith' type='$1'>${2:-}</primitive>"; }
 # plan STATUS FIELDS OPTION...: runs two nodes with cib.xml.
 plan() { cluster "$1" $'configuration: two.conf\ncib: cib.xml\n'"$2" "${@:3}"; }
+# prints_wrapped TEXT: as `prints`, but a line break counts as a space.
+prints_wrapped() { must_have 'in the output' "$(tr -s '\n ' ' ' <<<"$out")" "$1"; }
 # row STATUS NUMBER FILE_OR_OPTION...
 row() { call "$1" cluster --runs=1 --shard="$2/99" --findings="$work/rows" "${@:3}"; }
 
@@ -50,7 +52,7 @@ programs: ['sleep 5; until corosync-cfgtool -s | grep -q disconnected; do sleep 
 END
 partial=(--each-failure "$work/partial.yaml" --json="$work/partial.json" --junit="$work/partial.xml")
 row 0 10 "${partial[@]}"
-in_order 'alpha loses beta' program.exit 'no trial has shown' 'only with --strict'
+in_order 'alpha loses beta' program.exit 'no configuration change is known' 'only with --strict'
 grep -q '<system-out>program.exit' "$work/partial.xml" || fail "$last" 'JUnit lacks the finding'
 [[ $(jq '.[0].rows[0] | .has_finding and .needs_strict' "$work/partial.json") == true ]] ||
   fail "$last" 'JSON lacks the finding'
@@ -91,7 +93,7 @@ sed -i "s|<nodes/>|<nodes><node id='1' uname='alpha'/><node id='2' uname='beta'>
   id='n'>$(pairs master-db=-1)</instance_attributes></node></nodes>|" "$work/cib.xml"
 row 0 99 "${two[@]}"
 says 'beta has the promotion score master-db=-1'
-prints 'db can be promoted only on alpha'
+prints_wrapped 'db can be promoted only on alpha'
 
 test_case 'causes'
 

@@ -52,8 +52,8 @@ attributes: {beta: {planned: 1}}
 corosync: {quorum.two_node: 1}
 resources: {vip: {runs_on: beta}, web: {runs_on: beta}}
 steps: [{slow: app, by: 25s, operation: stop}, {stop: alpha}]'
-for words in 'took "report/beta/corosync.conf"' 'took "alpha/cib.xml"' 'is a file of corosync 2' 'node attribute lost,' \
-  'ignores the property "colour"' 'ignores the value "fenced"' 'the status has standby' 'app moves to beta'; do
+for words in 'using "report/beta/corosync.conf"' 'using "alpha/cib.xml"' 'is a file of corosync 2' 'node attribute lost,' \
+  'ignores the property "colour"' 'ignores the value "fenced"' 'the simulation ignores standby' 'app moves to beta'; do
   says "$words"
 done
 says 'kept, which keeps its value'
@@ -64,15 +64,15 @@ bzip2 -c report/alpha/cib.xml >pe-input-1.bz2
 call 2 cluster pe-input-1.bz2
 says 'corosync.conf is missing'
 call 2 cluster report.tar.bz2 pe-input-1.bz2 --trace=t
-says 'are for one plan'
+says 'applies to a single plan'
 python3 -m zipfile -c report.zip report/beta
 call 2 cluster report.zip --trace=t
-says 'are for one plan'
+says 'applies to a single plan'
 mkdir old && printf 'totem {\n  interface {\n    mcastaddr: 239.0.0.1\n  }\n}\n' >old/corosync.conf
 tar -cf old.tar old
 call 2 cluster old.tar
-says 'old.tar:old/corosync.conf:3: has no nodelist'
-says 'beside the archive'
+says 'old.tar:old/corosync.conf:3: missing nodelist'
+says 'together with the archive'
 head -c 17M /dev/zero >report/beta/cib.xml
 tar -czf large.tgz report
 call 2 cluster large.tgz
@@ -142,7 +142,7 @@ steps:
   - {settled: true, run: "crm_resource --ban -r uplink -N alpha"}
   - {settled: true, run: "! cibadmin -Q -o status | grep pingd", status: 0}
   - {kill: rack}'
-says 'the status has a fail count of vip on alpha'
+says 'status has a fail count for vip on alpha'
 says 'vip needs a cleanup on alpha'
 says 'pdu needs a cleanup on alpha'
 prints 'crm_resource --cleanup --resource=vip'

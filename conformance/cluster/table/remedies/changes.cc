@@ -11,7 +11,8 @@ inline namespace cluster {
 
 void Changes::SetQuorum(const std::string& name, const std::string& value) {
   settings.push_back({"quorum." + name, value});
-  lines.push_back(fmt::format("in quorum {{ }} of each corosync.conf: {}: {}", name, value));
+  lines.push_back(
+      fmt::format("in the quorum section of each corosync.conf, set {}: {}", name, value));
 }
 
 void Changes::SetSbd(const std::string& key, const std::string& value, const std::string& line) {
@@ -20,14 +21,15 @@ void Changes::SetSbd(const std::string& key, const std::string& value, const std
 }
 
 std::string Changes::WhyNotTried() const {
-  if (!cib.refused().empty()) return "an id-ref or a rule of the CIB needs an edit by hand";
-  return is_setting ? "" : "it is more than a setting";
+  if (!cib.refused().empty())
+    return "the CIB must be edited by hand, because it uses an id-ref or a rule here";
+  return is_setting ? "" : "cmapsim cannot apply this change automatically";
 }
 
 Remedy Changes::AsRemedy() const {
   Remedy remedy = {id, cause, cib.pcs(), cib.crm(), lines};
   remedy.subjects.assign(subjects.begin(), subjects.end());
-  for (const std::string& edit : cib.refused()) remedy.lines.push_back("in the CIB: " + edit);
+  for (const std::string& edit : cib.refused()) remedy.lines.push_back("in the CIB, " + edit);
   return remedy;
 }
 
@@ -50,7 +52,7 @@ ChangedFiles::ChangedFiles(Changes changes, const ClusterPlan& plan)
 }
 
 ErrorOr<ClusterPlan> ChangedFiles::AppliedTo(ClusterPlan plan) const {
-  if (!is_written_) return Error("the files cannot be copied");
+  if (!is_written_) return Error("cannot copy the configuration files");
   const auto path = [](const MemoryFile& file) {
     return fmt::format("/proc/self/fd/{}", file.fd());
   };

@@ -3,7 +3,7 @@
 //
 //   Changes changes = {"remedy.two-nodes", CibEdits(files.written_cib)};
 //   changes.SetQuorum("two_node", "1");
-//   changes.AsRemedy().lines == {"in quorum { } of each corosync.conf: two_node: 1"}
+//   changes.AsRemedy().lines == {"in the quorum section of each corosync.conf, set ..."}
 #pragma once
 
 #include <optional>

@@ -209,8 +209,9 @@ void CibEdits::SetParameter(const std::string& name, std::map<std::string, std::
     const XmlElement* const kind = Find("template", primitive->Get("template"));
     if (!IsIndirect(*primitive, name) && (kind == nullptr || !IsIndirect(*kind, name)))
       return false;
-    refused_.push_back("give " + one.first +
-                       (one.second.empty() ? " no " + name : WordsOf({{name, one.second}})));
+    refused_.push_back(one.second.empty()
+                           ? "remove " + name + " from " + one.first
+                           : "set" + WordsOf({{name, one.second}}) + " for " + one.first);
     return true;
   });
   for (XmlElement& owner : Section("resources").children) {
@@ -289,7 +290,7 @@ void CibEdits::AddMonitor(const std::string& resource, std::string role, int sec
   XmlElement& primitive = *Find("primitive", resource);
   XmlElement& operations = primitive.NeededChild("operations");
   if (IsShared(root_, operations))
-    return refused_.push_back("give " + resource + " the operation " + words);
+    return refused_.push_back("add the operation " + words + " to " + resource);
   // pcs refuses a second monitor of a role, even if the first is disabled or only a probe.
   const bool has_one = std::ranges::any_of(operations.All("op", "name", "monitor"), [&](auto* one) {
     return IsPromotedRole(one->Get("role")) == IsPromotedRole(role);

@@ -73,7 +73,7 @@ int64_t NumberOfSbd(const ClusterPlan& plan, std::string_view key) {
 }
 void SetVariable(Changes& changes, const std::string& name, const std::string& value) {
   changes.SetSbd(name, value,
-                 fmt::format("in sbd's settings on each node: {}=\"{}\"", name, value));
+                 fmt::format("in sbd's settings on each node, set {}=\"{}\"", name, value));
 }
 
 // Returns the note to append to a cause whose remedy has pcmk_delay_base=NODE:TIME, which needs
@@ -82,9 +82,9 @@ std::string VersionForDelayByNode(const RunEvidence& run) {
   const std::string version = run.files.Property("dc-version");
   const std::string own = version.substr(0, version.find_first_not_of("0123456789."));
   const bool is_older = IsVersion(own) && !IsAtLeast(own, "2.1.2");
-  return "; a delay by node needs pacemaker 2.1.2" +
-         (is_older ? ", and this CIB is from " + own +
-                         ", so update first, or use one device for each node"
+  return "; a per-node delay needs pacemaker 2.1.2" +
+         (is_older ? ", but this CIB is from version " + own +
+                         ", so upgrade first, or use one device for each node"
                    : "");
 }
 
@@ -134,9 +134,8 @@ std::string DiagnoseFenceRace(const RunEvidence& run, Changes& changes) {
   for (const char* const other : {"pcmk_delay_max", "delay"})
     changes.cib.SetParameter(other, delays);
   if (changes.cib.pcs().empty() && changes.cib.refused().empty()) return {};
-  return place +
-         "the delays of the fence devices let the nodes fence each other at once; a fixed " +
-         "delay for fencing " + name + " lets that node win" + version;
+  return place + "both nodes can fence each other at the same time; delay the fencing of " + name +
+         " by a fixed time, so that it wins the race" + version;
 }
 
 std::string DiagnoseFenceLoop(const RunEvidence& run, Changes& changes) {
@@ -161,8 +160,8 @@ std::string DiagnoseFenceLoop(const RunEvidence& run, Changes& changes) {
   }
   changes.boot = kNeverBoots;
   changes.cib.AddCommands("pcs cluster disable --all", "crm cluster disable --all");
-  return "the cluster starts at boot, and a node that boots fences the one that it cannot reach; "
-         "--all needs crmsh 4.4";
+  return "the cluster starts at boot, and a booting node fences any node that it cannot reach; the "
+         "crm command needs crmsh 4.4";
 }
 
 // Addresses from the ranges for documentation stand for those of the site.
@@ -182,7 +181,7 @@ std::string MakeRoomForDevice(const RunEvidence& run, Changes& changes) {
     changes.SetQuorum(name, value);
     if (run.files.is_proxmox)
       changes.lines.back() =
-          "in /etc/pve/corosync.conf, with a higher config_version: " + name + ": " + value;
+          "in /etc/pve/corosync.conf, increase config_version and set " + name + ": " + value;
     AddListed(names, name);
   };
   const auto number = [&](const std::string& name) {
@@ -195,7 +194,7 @@ std::string MakeRoomForDevice(const RunEvidence& run, Changes& changes) {
   const int64_t votes = (run.files.voting ? run.files.voting->listed() : run.members()) + 1;
   if (const int64_t expected = number("expected_votes"); expected != 0 && expected != votes)
     set("expected_votes", std::to_string(votes));
-  return names.empty() ? "" : "; before you add it, change " + names;
+  return names.empty() ? "" : "; before you add the device, change " + names;
 }
 
 // Adds a quorum device with the settings that pvecm writes.
@@ -207,11 +206,12 @@ std::string AddQdevice(const RunEvidence& run, Changes& changes) {
                            {"quorum.device.net.algorithm", "ffsplit"},
                            {"quorum.device.net.tls", "on"},
                            {"quorum.device.net.host", ExampleAddress(run.files, 254)}});
-  changes.lines.insert(changes.lines.end(),
-                       {"install corosync-qnetd on that machine, and corosync-qdevice on each node",
-                        "pvecm qdevice setup ADDRESS"});
-  return run.configuration() + ": two nodes of Proxmox VE need a QDevice on a third machine" +
-         conflicts;
+  changes.lines.insert(
+      changes.lines.end(),
+      {"install corosync-qnetd on the third machine, and corosync-qdevice on each node",
+       "pvecm qdevice setup ADDRESS"});
+  return run.configuration() +
+         ": a two-node Proxmox VE cluster needs a QDevice on a third machine" + conflicts;
 }
 
 std::string DiagnoseSecondLink(const RunEvidence& run, Changes& changes) {
@@ -233,14 +233,13 @@ std::string DiagnoseSecondLink(const RunEvidence& run, Changes& changes) {
                                 ExampleAddress(run.files, node + 1)});
   }
   changes.settings.push_back({priority_of(added), std::to_string(priority)});
-  changes.lines = {
-      "in /etc/pve/corosync.conf, with a higher config_version:",
-      fmt::format("in each node {{ }}: ring{}_addr: ADDRESS", added),
-      fmt::format(
-          "in totem {{ }}, an interface {{ }} with linknumber: {} and knet_link_priority: {}",
-          added, priority)};
+  changes.lines = {"in /etc/pve/corosync.conf, increase config_version, and:",
+                   fmt::format("in each node section, add ring{}_addr: ADDRESS", added),
+                   fmt::format("in the totem section, add an interface section with linknumber: {} "
+                               "and knet_link_priority: {}",
+                               added, priority)};
   return run.configuration() +
-         ": corosync has one link; add one with its own switch and no other traffic";
+         ": corosync has only one link; add a second one with its own switch and no other traffic";
 }
 
 std::string DiagnoseTwoNodes(const RunEvidence& run, Changes& changes) {
@@ -264,24 +263,27 @@ std::string DiagnoseTwoNodes(const RunEvidence& run, Changes& changes) {
   if (has_fencing && !has_watchdog && !has_tie_breaker) {
     changes.SetQuorum("two_node", "1");
     return run.configuration() +
-           ": without two_node or a quorum device, one of two nodes is never quorate";
+           ": without two_node or a quorum device, a two-node cluster loses quorum when either "
+           "node fails";
   }
   const std::string conflicts = MakeRoomForDevice(run, changes);
   changes.is_setting = false;
   changes.cib.AddCommands("pcs quorum device add model net host=HOST algorithm=ffsplit",
                           "crm cluster init qdevice --qnetd-hostname=HOST");
   if (has_tie_breaker) {
-    return run.configuration() + ": with auto_tie_breaker, only one of the two nodes can go on " +
-           "alone; replace it with a quorum device on a third machine" + conflicts;
+    return run.configuration() +
+           ": with auto_tie_breaker, only one of the two nodes can keep quorum by itself; replace "
+           "that option with a quorum device on a third machine" +
+           conflicts;
   }
   if (!has_watchdog) {
     return run.configuration() +
-           ": two nodes need a quorum device on a third machine; two_node is safe only with "
-           "fencing, which these files lack" +
+           ": this two-node cluster needs a quorum device on a third machine; two_node is safe "
+           "only with fencing, which is not configured" +
            conflicts;
   }
   return run.configuration() +
-         ": two nodes that fence by their watchdogs need a quorum device on a third machine" +
+         ": a two-node cluster with watchdog fencing needs a quorum device on a third machine" +
          conflicts;
 }
 
@@ -309,8 +311,8 @@ std::string RemoveStaleNodes(const RunEvidence& run, Changes& changes) {
   }
   if (names.empty()) return {};
   return "; also remove " + names +
-         " from the CIB, because corosync has no such node, and pacemaker would wait for its "
-         "fencing";
+         " from the CIB, because corosync has no such node, and pacemaker would wait until it is "
+         "fenced";
 }
 
 std::string DiagnoseNoFencing(const RunEvidence& run, Changes& changes) {
@@ -338,11 +340,11 @@ std::string DiagnoseNoFencing(const RunEvidence& run, Changes& changes) {
                    may_race ? Parameters{{"pcmk_delay_base", delay}} : Parameters());
   }
   if (is_off) changes.cib.SetProperty("stonith-enabled", "true");
-  const std::string no_device = "no device fences " + run.trace.NamesOf(lacking) +
-                                "; a power switch is one example" +
+  const std::string no_device = "no fence device covers " + run.trace.NamesOf(lacking) +
+                                "; add one, such as a network power switch" +
                                 (may_race ? VersionForDelayByNode(run) : "");
   if (!is_off) return run.Place(*run.files.cib.All("resources").at(0)) + no_device + stale;
-  return run.PlaceOfProperty("stonith-enabled") + "fencing is switched off" +
+  return run.PlaceOfProperty("stonith-enabled") + "fencing is disabled" +
          (lacking == 0 ? "" : ", and " + no_device) + stale;
 }
 
@@ -370,13 +372,15 @@ std::string DiagnoseHostList(const RunEvidence& run, Changes& changes) {
       at += run.plan.NameOf(node).size();
     }
     changes.cib.SetParameter(parameter, {{device.id(), list}});
-    AddListed(cause,
-              fmt::format("{}{} of {} names {}, which is no node", run.Place(device.primitive),
-                          parameter, device.id(), fmt::join(strangers, " and ")),
-              "; ");
+    AddListed(
+        cause,
+        fmt::format("{}{} of {} names {}, which is not in the cluster", run.Place(device.primitive),
+                    parameter, device.id(), fmt::join(strangers, " and ")),
+        "; ");
   }
   if (cause.empty()) return {};
-  return cause + "; the node that is meant is a guess" + RemoveStaleNodes(run, changes);
+  return cause + "; cmapsim has guessed which node you meant, so check the command" +
+         RemoveStaleNodes(run, changes);
 }
 
 std::string DiagnoseLeftoverBan(const RunEvidence& run, Changes& changes) {
@@ -398,7 +402,9 @@ std::string DiagnoseLeftoverBan(const RunEvidence& run, Changes& changes) {
     }
     changes.subjects.insert(ban->Get("id"));
     changes.cib.RemoveConstraint(ban->Get("id"));
-    AddListed(cause, run.Place(*ban) + "a move or a ban has left " + ban->Get("id") + " behind",
+    AddListed(cause,
+              run.Place(*ban) + "the constraint " + ban->Get("id") +
+                  " is left over from an earlier move or ban",
               "; ");
   }
   return shows && run.fencings.failed == 0 ? cause : "";
@@ -425,8 +431,9 @@ std::string DiagnoseOnlyBoard(const RunEvidence& run, Changes& changes) {
     changes.is_setting = false;
     changes.lines = {"add " + added + " as the last fencing level of each node"};
   }
-  return place + "a node that loses its power cannot be fenced through its own board; add a " +
-         "second device, such as a power switch or sbd";
+  return place +
+         "a node that loses power cannot be fenced through its own IPMI board; add a second fence "
+         "device, such as a power switch or sbd";
 }
 
 // Raises the start timeout of sbd's unit to cover `delay`, with a fifth and 5 s to spare.
@@ -435,8 +442,8 @@ void SetStartTimeout(const RunEvidence& run, int64_t delay, Changes& changes) {
   const int64_t given = NumberOfSbd(run.plan, kSbdStartTimeout);
   if (needed <= (given != 0 ? given : kUsualUnitTimeout / kSecond)) return;
   changes.SetSbd(kSbdStartTimeout, std::to_string(needed),
-                 fmt::format("in [Service] of /etc/systemd/system/sbd.service.d/timeout.conf: "
-                             "TimeoutStartSec={}",
+                 fmt::format("in /etc/systemd/system/sbd.service.d/timeout.conf, under [Service], "
+                             "set TimeoutStartSec={}",
                              needed));
 }
 
@@ -451,8 +458,8 @@ std::string DiagnoseEarlyBoot(const RunEvidence& run, Changes& changes) {
     SetStartTimeout(run, delay, changes);
     if (changes.sbd.empty()) return {};
     return fmt::format(
-        "SBD_DELAY_START waits {} s, but systemd's start timeout is assumed to be {}; if "
-        "sbd.service has a longer one, a plan can say so with `sbd: {{TimeoutStartSec: N}}`",
+        "SBD_DELAY_START delays sbd by {} s, but systemd's start timeout is assumed to be {}; if "
+        "your sbd.service has a longer timeout, give it in a plan as `sbd: {{TimeoutStartSec: N}}`",
         delay, FormatDuration(late->As<ev::SbdTimesOut>().timeout));
   }
   std::map<int, Nanos> off_since;
@@ -476,7 +483,7 @@ std::string DiagnoseEarlyBoot(const RunEvidence& run, Changes& changes) {
   if (run.plan.sbd.empty()) {
     changes.boot = std::max<Nanos>(run.plan.boot, 0) + delay * kSecond;
     changes.lines = {
-        fmt::format("in [Service] of /etc/systemd/system/corosync.service.d/delay.conf: "
+        fmt::format("in /etc/systemd/system/corosync.service.d/delay.conf, under [Service], set "
                     "ExecStartPre=/bin/sleep {} and TimeoutStartSec={}",
                     delay, delay + kUsualUnitTimeout / kSecond)};
   } else {
@@ -484,7 +491,7 @@ std::string DiagnoseEarlyBoot(const RunEvidence& run, Changes& changes) {
     SetStartTimeout(run, delay, changes);
   }
   return fmt::format(
-      "{}a node is back before its fencing has ended, which takes {} s{}",
+      "{}fencing takes {} s, and the fenced node reboots before it is complete{}",
       run.plan.sbd.empty() ? "" : "SBD_DELAY_START is off or too short: ", SecondsAbove(fencing),
       run.plan.sbd.empty() ? "" : "; a delay in seconds needs sbd 1.4");
 }
@@ -508,7 +515,7 @@ std::string DiagnoseSlowDisk(const RunEvidence& run, Changes& changes) {
   // Append to SBD_OPTS, because the nodes may differ in their other options, such as -n.
   const std::string option = fmt::format("-I {}", SecondsAbove(delay) + 1);
   changes.SetSbd("SBD_OPTS", run.plan.OfSbd("SBD_OPTS") + " " + option,
-                 "in sbd's settings on each node, at the end of SBD_OPTS: " + option);
+                 "in sbd's settings on each node, append to SBD_OPTS: " + option);
   const int64_t msgwait = std::max(2 * timeout, NumberOfSbd(run.plan, kSbdMsgwait));
   changes.SetSbd(kSbdDiskWatchdog, std::to_string(timeout), "");
   changes.SetSbd(kSbdMsgwait, std::to_string(msgwait),
@@ -524,8 +531,8 @@ std::string DiagnoseSlowDisk(const RunEvidence& run, Changes& changes) {
   if (!run.plan.cib.empty() && fencing * kSecond > (given != 0 ? given : kUsualFenceTimeout))
     changes.cib.SetProperty("stonith-timeout", fmt::format("{}s", fencing));
   return fmt::format(
-      "a read of sbd's disk takes {}, too long for its watchdog timeout of {} s and for `sbd "
-      "-I`",
+      "reading the sbd disk takes {}, which is too slow for the watchdog timeout of {} s and for "
+      "the I/O timeout (`sbd -I`)",
       FormatDuration(delay), now);
 }
 
@@ -536,8 +543,8 @@ std::string DiagnoseWatchdogTimeout(const RunEvidence& run, Changes& changes) {
   if (run.plan.refuses_sbd || (run.plan.sbd.empty() && run.files.TurnsOff("have-watchdog"))) {
     changes.cib.SetProperty(kProperty, "0");
     return fmt::format(
-        "{}{} is set, but {} says that sbd does not run, so pacemaker shuts down; enable sbd and "
-        "give cmapsim its settings, or turn the timeout off",
+        "{}{} is set, but {} says that sbd does not run, so pacemaker shuts down; either enable "
+        "sbd and pass its settings to cmapsim, or disable the timeout",
         run.PlaceOfProperty(kProperty), kProperty,
         run.plan.refuses_sbd ? "the plan" : "have-watchdog=false");
   }
@@ -575,7 +582,7 @@ std::string DiagnoseFenceTimeout(const RunEvidence& run, Changes& changes) {
       changes.cib.SetProperty(name, enough);
     }
     return fmt::format(
-        "{}{} is {} s, but a fencing by {} takes sbd's msgwait of {} s",
+        "{}{} is {} s, but fencing with {} must wait for sbd's msgwait of {} s",
         has_own || text.empty() ? run.Place(device.primitive) : run.PlaceOfProperty(name), name,
         given / kSecond, device.id(), msgwait);
   }
@@ -612,64 +619,75 @@ std::string DiagnoseNoMonitor(const RunEvidence& run, Changes& changes) {
       shows = shows || IsListed(resource->id, run.crashed);
     }
   }
-  return !shows ? "" : place + "no recurring monitor watches " + Few(ids, 5);
+  return !shows ? "" : place + "there is no recurring monitor for " + Few(ids, 5);
 }
 
 constexpr RemedyRow kRemedyRows[] = {
     {"remedy.fence-race", "fencing.all-off", "all nodes off",
-     "Two nodes fence each other at once. A random delay only makes that rarer. A fixed "
-     "pcmk_delay_base for fencing one of them lets that one win, and delays its own failover.",
+     "Two nodes fence each other at the same time. A random delay only makes this less likely. Set "
+     "a fixed pcmk_delay_base for fencing the node that runs more resources, so that this node "
+     "wins the race. If that node dies, failover then takes longer by this delay.",
      DiagnoseFenceRace},
     {"remedy.fence-loop", "fencing.loop", "a fence loop",
-     "A fenced node boots, cannot reach the other one, and fences it. With wait_for_all, and "
-     "without no-quorum-policy=ignore, it waits instead.",
+     "A fenced node reboots, cannot reach the other node, and fences it in turn. To make it wait "
+     "instead, set wait_for_all, and replace no-quorum-policy=ignore with stop. Alternatively, do "
+     "not start the cluster at boot.",
      DiagnoseFenceLoop},
     {"remedy.two-nodes", "resource.nowhere,quorum.split", "no quorum",
-     "One of two nodes has no majority. With fence devices they need two_node. With only "
-     "watchdogs, or without fencing, that gives a split brain, so they need a quorum device, which "
-     "Proxmox VE calls a QDevice.",
+     "In a two-node cluster, a single node has no majority. If the cluster has fence devices, set "
+     "two_node. With only watchdogs, or without fencing, two_node allows a split brain, so add a "
+     "quorum device instead (a QDevice in Proxmox VE). Settings that conflict with the device, "
+     "such as expected_votes: 1, must be changed first.",
      DiagnoseTwoNodes},
     {"remedy.second-link", "fencing.all-off", "a lost node",
-     "A cluster of Proxmox VE has one link, so a backup that congests it, or the failure of its "
-     "switch, costs the quorum, and HA resets the nodes. A second link on its own network should "
-     "have the higher priority.",
+     "A Proxmox VE cluster has only one corosync link. If a backup congests that link, or its "
+     "switch fails, the nodes lose quorum and HA resets them. Add a second link on a separate "
+     "network, and give it the higher priority.",
      DiagnoseSecondLink},
-    {"remedy.no-fencing", "resource.once,fencing.fails", "a resource twice or nowhere",
-     "stonith-enabled is false, or no device fences a node. A resource then runs twice, or does "
-     "not fail over. A node of the CIB that corosync lacks must go, or it has to be fenced first.",
+    {"remedy.no-fencing", "resource.once,fencing.fails", "a duplicated or stopped resource",
+     "stonith-enabled is false, or a node has no fence device. A resource can then run on two "
+     "nodes at once, or does not fail over. Set stonith-enabled=true, and add a device. Also "
+     "remove any node from the CIB that is not in corosync.conf, such as the node1 of a package's "
+     "default cluster, because pacemaker would wait until it is fenced.",
      DiagnoseNoFencing},
     {"remedy.host-list", "fencing.fails", "failed fencing",
-     "pcmk_host_list or pcmk_host_map names no node of the cluster. Both take the names that "
-     "corosync has; pcmk_host_map gives the device's own name after a colon.",
+     "pcmk_host_list or pcmk_host_map contains a name that is not a node of the cluster. Use the "
+     "node names from corosync.conf in both. In pcmk_host_map, the name or port that the device "
+     "uses for the node follows a colon.",
      DiagnoseHostList},
-    {"remedy.leftover-ban", "resource.nowhere", "down",
-     "A move or a ban has left a constraint cli-ban-*, which keeps a resource from the only node "
-     "that is left.",
+    {"remedy.leftover-ban", "resource.nowhere", "a stopped resource",
+     "A constraint cli-ban-* is left over from an earlier move or ban, and prevents a resource "
+     "from running on the only remaining node. Remove the constraint.",
      DiagnoseLeftoverBan},
     {"remedy.only-ipmi", "fencing.fails", "failed fencing",
-     "An IPMI board loses its power with its node, so nothing confirms the fencing, and nothing "
-     "fails over. A second fencing level needs a device with its own power, or sbd.",
+     "An IPMI board loses power together with its node, so fencing cannot be confirmed, and no "
+     "resource fails over. Add a second fencing level that uses sbd or a device with its own power "
+     "supply.",
      DiagnoseOnlyBoard},
-    {"remedy.early-boot", "program.exit", "a node that stays out",
-     "A node that boots before its fencing has ended hears that it was fenced, and pacemaker stops "
-     "there. SBD_DELAY_START must outlast the fencing, and systemd's TimeoutStartSec of "
-     "sbd.service must outlast that.",
+    {"remedy.early-boot", "program.exit", "a node without pacemaker",
+     "If a node reboots before its fencing is complete, it is notified of its own fencing, and its "
+     "pacemaker exits. Set SBD_DELAY_START to more than the time that fencing takes, and "
+     "TimeoutStartSec of sbd.service to more than that delay. Without sbd, delay the start of "
+     "corosync at boot.",
      DiagnoseEarlyBoot},
     {"remedy.slow-disk", "fencing.all-off,fencing.fails", "a reset or failed fencing",
-     "sbd's disk answers later than its timeouts allow, as during a path failover. The watchdog "
-     "timeout, msgwait, `sbd -I` and pacemaker's timeouts for fencing must grow together.",
+     "The sbd disk responds more slowly than sbd's timeouts allow, for example during a multipath "
+     "failover. Raise the watchdog timeout, msgwait, the I/O timeout (`sbd -I`) and pacemaker's "
+     "fencing timeouts together. If the disk takes more than 3 s, `sbd message` still fails, "
+     "because fence agents do not pass -I.",
      DiagnoseSlowDisk},
     {"remedy.fence-timeout", "fencing.fails", "failed fencing",
-     "A fencing by sbd's disk takes msgwait. If stonith-timeout, or the device's "
-     "pcmk_reboot_timeout, is not longer than that, each fencing fails.",
+     "Fencing through the sbd disk takes at least msgwait. Unless stonith-timeout, or the device's "
+     "pcmk_reboot_timeout, is longer than that, every attempt times out. Raise that timeout.",
      DiagnoseFenceTimeout},
-    {"remedy.watchdog-timeout", "program.exit", "a node that stays out",
-     "pacemaker shuts down if stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT. It should be "
-     "twice as long, and 0 if sbd does not run.",
+    {"remedy.watchdog-timeout", "program.exit", "a node without pacemaker",
+     "pacemaker shuts down if stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT, or is set "
+     "although sbd does not run. Set it to twice SBD_WATCHDOG_TIMEOUT, or to 0 if you do not use "
+     "sbd.",
      DiagnoseWatchdogTimeout},
     {"remedy.no-monitor", "resource.nowhere", "an undetected failure",
-     "Without a recurring monitor, pacemaker never detects that a resource has failed. A "
-     "promotable one needs a monitor for each role, with different intervals.",
+     "Without a recurring monitor, pacemaker never detects that a resource has failed. Add a "
+     "monitor operation. A promotable resource needs one for each role, with different intervals.",
      DiagnoseNoMonitor},
 };
 

@@ -190,8 +190,8 @@ TEST(Remedies, DelaySbdBeyondTheFencingAndSystemdBeyondThat) {
   EXPECT_EQ(
       Advice(files, {At(1, 1, ev::Kill()), At(61, 1, ev::Start()), Runs("vip", 0),
                      At(90, 0, ev::FenceResult{1, true}), FindingEvent("program.exit/pacemakerd")}),
-      "remedy.early-boot\nin sbd's settings on each node: SBD_DELAY_START=\"100\"\n"
-      "in [Service] of /etc/systemd/system/sbd.service.d/timeout.conf: TimeoutStartSec=125");
+      "remedy.early-boot\nin sbd's settings on each node, set SBD_DELAY_START=\"100\"\nin "
+      "/etc/systemd/system/sbd.service.d/timeout.conf, under [Service], set TimeoutStartSec=125");
 }
 
 TEST(Remedies, AdviseTwoNodeOnlyWithFencing) {
@@ -225,7 +225,7 @@ TEST(Remedies, NameAnEditThatAReferenceWouldCarryElsewhere) {
       kPairOfNodes,
       CibWith(Boards() + Primitive("vip", SetOf("instance", "<nvpair id-ref='pcmk_delay_max'/>"))));
   EXPECT_TRUE(Advice(files, {Fences(0), Fences(1), FindingEvent("fencing.all-off")})
-                  .ends_with("=10s\nin the CIB: give ipmi-b no pcmk_delay_max"));
+                  .ends_with("=10s\nin the CIB, remove pcmk_delay_max from ipmi-b"));
 }
 
 }  // namespace

@@ -20,10 +20,11 @@ namespace {
 
 // What the remedy costs in this row: a worse verdict or a longer outage. Empty: nothing.
 std::string CostOfRemedyIn(const FailureRow& now, const FailureRow& before) {
-  if (now.severity > before.severity) return before.failure() + ": now " + now.verdict();
+  if (now.severity > before.severity)
+    return "the verdict becomes " + now.verdict() + " if " + before.failure();
   const Nanos more = (now.longest_outage_ms - before.longest_outage_ms) * kMillisecond;
   if (now.outage_lasts || before.outage_lasts || more < kSecond) return {};
-  return before.failure() + ": " + FormatTenths(more) + " longer";
+  return "the outage is " + FormatTenths(more) + " longer if " + before.failure();
 }
 
 std::string WhyNotJudged(const ClusterTrace& trace, const FailureRow& row) {
@@ -71,7 +72,7 @@ struct RemedyTrial {
       AddIfNew("the cluster is still degraded", costs);
     if (!persists && !fails) return;
     if (failing_runs++ == 0) course = row.course;
-    AddIfNew(fails ? row.verdict() : "the same", verdicts);
+    AddIfNew(fails ? row.verdict() : "the same problem", verdicts);
   }
 };
 
@@ -92,7 +93,7 @@ ErrorOr<RemedyTrial> RunTrial(const std::vector<TrialRun>& runs, const ClusterPl
     return run ? FormatClusterTrace(run->trace) : run.error();
   };
   RemedyTrial trial;
-  std::string problem = "the search has stopped";
+  std::string problem = "the search was stopped";
   size_t taken = 0;
   const auto take = [&](int64_t, const std::string& result) {
     const auto trace = ParseClusterTrace(result);
@@ -165,7 +166,8 @@ Remedy TryRemedy(const Changes& changes, const std::vector<TrialRun>& runs, cons
     remedy.outcome = why;
     return remedy;
   };
-  if (!WritableDirectories().empty()) return untried("a run would change the --writable files");
+  if (!WritableDirectories().empty())
+    return untried("a trial run would modify the --writable directories");
   std::vector<TrialRun> changed = runs;
   std::deque<ChangedFiles> files;
   std::vector<std::string> applied;

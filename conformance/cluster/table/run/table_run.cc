@@ -30,7 +30,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-constexpr char kNeedsGuess[] = "this needs the guess that Proxmox HA has armed the watchdog";
+constexpr char kNeedsGuess[] = "this finding assumes that Proxmox HA has armed the watchdog";
 
 auto RankOf(const FailureRow& row) {
   return std::tuple(row.severity, !row.is_advisory, row.outage_lasts, row.longest_outage_ms);
@@ -247,7 +247,7 @@ class TableRun {
       if (!glob.selects_rows || std::ranges::any_of(rows_, std::bind_front(&Allows, glob)))
         continue;
       return Error(settings_.source.file + ": `allow` names " + Quoted(glob.text) +
-                   ", which is no row of this table; " + Suggestion(glob.text, names));
+                   ", which is not a row of this table; " + Suggestion(glob.text, names));
     }
     return {};
   }
@@ -313,8 +313,8 @@ class TableRun {
       if (row.kept.empty() || !row.is_dispensable() ||
           !MissesOperation(row.planned, row.kept[0].trace))
         continue;
-      progress_.Say("cmapsim: note: there is no row " + Quoted(row.name) +
-                    ", since pacemaker does not run that operation");
+      progress_.Say("cmapsim: note: the row " + Quoted(row.name) +
+                    " is omitted, because pacemaker does not run that operation");
       row.kept.clear();
     }
   }
@@ -345,14 +345,14 @@ class TableRun {
     }
     std::ranges::stable_sort(
         repeats, {}, [&](auto& one) { return FormingVariationOf(one.variation.value_or(0)); });
-    while (!repeats.empty()) repeats = MakeRuns("other moments", repeats);
+    while (!repeats.empty()) repeats = MakeRuns("repeated rows", repeats);
   }
 
   void PrintRefusedCheckpoint(const std::string& why) {
     if (why.empty() || WasInterrupted()) return;
     progress_.Say(
-        "cmapsim: note: a checkpoint is refused, so runs form their cluster anew, which takes "
-        "longer: " +
+        "cmapsim: note: cannot use a checkpoint, so each run starts the cluster from scratch, "
+        "which takes longer: " +
         why);
   }
 
@@ -441,7 +441,7 @@ class TableRun {
     // A row with a finding does not show that one of its runs was not judged. If that finding does
     // not count, the table could pass, so it is marked as incomplete.
     if ((row.needs_guess || row.needs_strict) && runs.lacks_verdict)
-      StopAtProblem(runs.name + ": a run is not judged in full");
+      StopAtProblem(runs.name + ": one of its runs could not be judged completely");
     row.advice = AdviceOn(row, runs.planned, runs.ids);
   }
 
@@ -457,7 +457,7 @@ class TableRun {
       if (without && !HasClauseWithVerdict(Verdict::kSkipped, *without, id))
         return without->findings(id).empty() &&
                !HasClauseWithVerdict(Verdict::kInconclusive, *without, id);
-      StopAtProblem(runs.name + ": the run without the guessed watchdog is not judged");
+      StopAtProblem(runs.name + ": the run without Proxmox HA's watchdog could not be judged");
       return false;
     };
     for (const ev::Finding& finding : run.trace.findings(settings_.clause)) {
