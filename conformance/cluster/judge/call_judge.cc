@@ -41,10 +41,10 @@ class CallJudge : public EventJudge {
       const ClientCall& call = caller.calls[caller.answered];
       if (!caller.owes()) {
         verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, "a part of " + Quoted(call.text()),
-                           "it has not returned");
+                           "the call had not returned when the run ended");
       } else if (call.function == "sleep" || call.function.ends_with("_dispatch")) {
         verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "command.expected", Quoted(call.text()),
-                           "the run ends before it does");
+                           "the run ended before the call returned");
       } else {
         verdicts_.Find({now, key.first}, "command.expected/ends",
                        Quoted(call.text()) + " does not return");
@@ -76,7 +76,7 @@ class CallJudge : public EventJudge {
       if (caller.owes()) {
         verdicts_.LeaveOut(event, NotJudgedReason::kAsked, "command.expected",
                            Quoted(caller.calls[caller.answered].text()),
-                           "its node is killed before it returns");
+                           "its node was killed before the call returned");
       }
       caller.answered = caller.calls.size();
     }

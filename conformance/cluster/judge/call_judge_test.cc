@@ -30,7 +30,7 @@ TEST(CallJudge, WantsAnExpectedAnswerToCome) {
   const auto killed = MadeUpCluster(2, "").Step(1, "call: cpg_join g -> CS_OK").Kill(1, "a");
   EXPECT_EQ(killed.Ids("command."), "");
   EXPECT_EQ(killed.ResultOf("command.expected"),
-            "not judged after 1.0 s: its node is killed before it returns");
+            "not judged after 1.0 s: its node was killed before the call returned");
 }
 
 MadeUpCluster ClusterAfterReload(const std::string& after_reload, const std::string& after_start,

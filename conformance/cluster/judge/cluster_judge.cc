@@ -93,7 +93,7 @@ void ClusterJudge::Finish(const RunEnding& ending) {
   const bool whole = std::ranges::any_of(std::array{kCalm, kRestless, kUnjudged}, has);
   if (ending.status == 0 && !whole && !has(kStorm)) {
     verdicts_.GiveUp(
-        {"the run has more events than a trace holds; expected a shorter plan, or less talk"});
+        {"the run has too many events for a trace; shorten the plan, or reduce `talk`"});
   }
   for (const auto& judge : judges_) judge->Finish(now_, whole && !problem());
   if (case_.plan.talk != ProbeTraffic::kNone) JudgeGroup(trace_, all_.recoveries, verdicts_);
@@ -103,10 +103,11 @@ void ClusterJudge::Finish(const RunEnding& ending) {
   if (problem()) {
     leave_rest(problem()->line);
   } else if (ending.status != 0) {
-    verdicts_.FindIn(AnyNode::kEndsWorld, {now_}, "run.ends", "the world ends with " + ending.text);
-    leave_rest("the world has ended");
+    verdicts_.FindIn(AnyNode::kEndsWorld, {now_}, "run.ends",
+                     "the simulation ends with " + ending.text);
+    leave_rest("the simulation ended");
   } else if (has(kStorm)) {
-    leave_rest("a storm of datagrams ends the run");
+    leave_rest("a datagram storm ended the run");
   }
   for (ClusterEvent& verdict : verdicts_.TakeNew()) AddToTrace(std::move(verdict));
 }

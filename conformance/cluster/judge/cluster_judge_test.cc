@@ -428,7 +428,7 @@ TEST(ClusterJudge, HoldsCommandsToWhatTheyMustPrint) {
   EXPECT_EQ(Found("1 -1 step 0", plan), Ids{"command.expected/ends"});
   EXPECT_EQ(Found("1 -1 step 0;2 0 kill", plan), Ids{});
   EXPECT_EQ(JudgeEvents(EventsOfFormedCluster() + "1 -1 step 0;2 0 kill", plan).remarks.at(0),
-            "\"x\" is not judged: its node is killed before it ends");
+            "\"x\" is not judged: its node was killed before the command finished");
   EXPECT_EQ(Found("1 0 runs 2 0", "oracles: x"), Ids{"command.expected/ends"});
   EXPECT_EQ(Found("1 0 runs 2 0;1 0 status 2 0 1", "oracles: x"), Ids{"command.expected/oracle"});
 }

@@ -82,7 +82,7 @@ class CommandJudge : public EventJudge {
       case EventKind::kSbdStaysOut:
         return LeaveOutSbd(event, "with SBD_STARTMODE=clean, sbd does not start after fencing");
       case EventKind::kSbdTimesOut:
-        return LeaveOutSbd(event, "systemd ends the start of sbd after " +
+        return LeaveOutSbd(event, "systemd aborts the start of sbd after " +
                                       FormatDuration(event.As<ev::SbdTimesOut>().timeout));
       case EventKind::kFenceResult:
         // pacemaker exits when it hears that its own node was fenced. That is excused only if the
@@ -113,15 +113,16 @@ class CommandJudge : public EventJudge {
       if (!whole || command.running == 0 || IsProgram(key)) continue;
       if (HasExpectation(key)) {
         verdicts_.Find({now, key.node}, "command.expected/ends",
-                       Quoted(TextOf(key)) + " does not end", 0, command.last_lines);
+                       Quoted(TextOf(key)) + " does not finish", 0, command.last_lines);
       } else {
         verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, TextForPartOfCommand(TextOf(key)),
-                           "it has not ended");
+                           "the command was still running at the end");
       }
     }
     if (whole && !plan_.oracles.empty() && !has_oracles_) {
-      verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "command.expected", "what the oracles say",
-                         "the cluster does not recover before the end");
+      verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "command.expected",
+                         "the result of the oracles",
+                         "the cluster did not recover before the run ended");
     }
   }
 
@@ -205,7 +206,7 @@ class CommandJudge : public EventJudge {
       command.excused = true;
       if (std::exchange(command.running, 0) == 0 || !HasExpectation(key)) continue;
       verdicts_.LeaveOut(event, NotJudgedReason::kAsked, "command.expected", Quoted(TextOf(key)),
-                         "its node is killed before it ends");
+                         "its node was killed before the command finished");
     }
   }
 
@@ -319,7 +320,7 @@ class CommandJudge : public EventJudge {
       verdicts_.Find(event, id, text + " does not print " + Quoted(wanted.prints), 0, lines);
     } else if (wanted.status >= 0 && status != wanted.status) {
       verdicts_.Find(event, id,
-                     fmt::format("{} ends with status {}, not {}{}", text, status, wanted.status,
+                     fmt::format("{} exits with status {}, not {}{}", text, status, wanted.status,
                                  lines.empty() ? "" : ": " + lines.back()),
                      0, lines.size() > 1 ? lines : std::vector<std::string>());
     }
@@ -345,14 +346,14 @@ class CommandJudge : public EventJudge {
           line.starts_with(ProgramIn(text)) || (IsLineOfPacemaker(text) && IsLineOfPacemaker(line));
       const bool is_echo = !fatal.empty() && line.starts_with("pacemakerd");
       if (is_own && !is_echo && !FatalMessageIn(line).empty())
-        fatal = ", after it has logged \"" + FatalMessageIn(line) + "\"";
+        fatal = ", after logging \"" + FatalMessageIn(line) + "\"";
     }
     std::vector<std::string> lines = LastErrorsOn(event.node);
     std::ranges::copy(commands_[KeyOf<ev::Status>(event)].last_lines, std::back_inserter(lines));
     verdicts_.FindIn(FailedCommand(source, index, status), event,
                      IfRejoined(PacemakerStaysDown(event) && cluster_[event.node].has_rejoined,
                                 "program.exit/" + ProgramIn(text)),
-                     fmt::format("{} ends with status {}{}", Quoted(text), status, fatal),
+                     fmt::format("{} exits with status {}{}", Quoted(text), status, fatal),
                      /*names_function=*/false, lines);
   }
 

@@ -156,7 +156,7 @@ class DaemonJudge : public EventJudge {
   [[nodiscard]] std::string DaemonOn(int node) const { return "corosync on " + plan_.NameOf(node); }
   [[nodiscard]] std::string LastLogLines(int node) {
     const std::deque<std::string>& lines = HomeOf(node).daemon.last_lines;
-    std::string text = DaemonOn(node) + (lines.empty() ? " said nothing\n" : " said:\n");
+    std::string text = DaemonOn(node) + (lines.empty() ? " logged nothing\n" : " logged:\n");
     for (const std::string& line : lines) text += "  " + line + "\n";
     return text;
   }
@@ -185,7 +185,7 @@ class DaemonJudge : public EventJudge {
       }
     }
     if (step.has(StepRow::kReloadsSections) && !has_daemon) {
-      verdicts_.Remark(event, "no corosync runs there to reload; only the file changes");
+      verdicts_.Remark(event, "corosync is not running there, so the reload only changes the file");
     }
   }
 
@@ -280,7 +280,7 @@ class DaemonJudge : public EventJudge {
       const PlanSource& source = case_.source;
       verdicts_.GiveUp({(index < source.keys.size() ? source.Place(source.keys[index]) : "") +
                         DaemonOn(event.node) + " " + text +
-                        "; expected a key that is not read-only, or a setting in `corosync`"});
+                        "; use a writable key, or set this one in the `corosync` field"});
     }
   }
 
@@ -301,7 +301,7 @@ class DaemonJudge : public EventJudge {
       const std::string last = WIFEXITED(status) && status != 0 ? LastMessageOf(daemon) : "";
       verdicts_.FindIn(
           kDaemonProgram, event, "daemon.exit/" + WordForId(how) + (daemon.stops ? "-at-stop" : ""),
-          "corosync ends with " + how + ", for no reason in the plan" +
+          "corosync terminates with " + how + ", although nothing in the plan stops it" +
               (last.empty() ? "" : "; its last message is \"" + last + "\""),
           /*names_function=*/false, {daemon.last_lines.begin(), daemon.last_lines.end()});
     }
@@ -352,7 +352,7 @@ class DaemonJudge : public EventJudge {
     const std::string place =
         refuses ? PlaceOfConfigurationError(case_, cluster_.FileOf(event.node), complaint) : "";
     verdicts_.GiveUp({place + DaemonOn(event.node) +
-                          (formed_ ? " did not start" : " ended before the cluster formed") +
+                          (formed_ ? " did not start" : " exited before the cluster formed") +
                           (refuses && !complaint.empty() ? ": " + complaint : ""),
                       LastLogLines(event.node)});
   }

@@ -89,7 +89,8 @@ class GroupJudge {
   void Run() {
     for (const ClusterEvent& event : trace_.events) TakeEvent(event);
     if (verdicts_.HasClause("group.gap"))
-      verdicts_.Suspend(0, "group.same", "a gap makes the messages differ, too");
+      verdicts_.Suspend(0, "group.same",
+                        "the group.gap finding already implies that the messages differ");
     for (size_t i = 0; i < members_.size(); ++i) {
       const Positions places = PositionsAt(members_[i]);
       for (size_t j = i + 1; j < members_.size(); ++j) {
@@ -152,7 +153,8 @@ class GroupJudge {
       case EventKind::kBroken: {
         const Process sender = event.As<ev::Broken>().sender;
         member.last.erase(sender);
-        return Find(event, "group.whole", "gets a damaged message of " + NameOf(sender), sender);
+        return Find(event, "group.whole", "receives a corrupted message from " + NameOf(sender),
+                    sender);
       }
       default:
         return;
@@ -181,9 +183,9 @@ class GroupJudge {
     std::ranges::set_symmetric_difference(told, member.view, std::back_inserter(odd));
     if (is_first || odd.empty()) return;
     Find(event, "group.change",
-         fmt::format(
-             "a change of the CPG group {} a process of {}, contrary to its joined and left lists",
-             member.view.contains(odd.front()) ? "has" : "lacks", NameOf(odd.front())),
+         fmt::format("the new member list of the CPG group {} a process on {}, which contradicts "
+                     "the joined and left lists",
+                     member.view.contains(odd.front()) ? "includes" : "omits", NameOf(odd.front())),
          odd.front());
   }
 
@@ -209,7 +211,7 @@ class GroupJudge {
     for (const Process process : member.view) {
       if (Has(members, NodeOfProcess(process))) continue;
       Find(at, "group.ghost/" + how,
-           "has a process of " + NameOf(process) +
+           "lists a process on " + NameOf(process) +
                " in the CPG group, but that node is not a member",
            process);
     }
@@ -225,7 +227,8 @@ class GroupJudge {
     });
     const bool is_settled = !synchronises && cluster_[event.node].synchronised == Phase::kReady;
     Find(event, is_settled ? "group.leave/settled" : "group.leave",
-         "hears that a process of " + NameOf(gone) + " leaves, which is not in the CPG group",
+         "is notified that a process on " + NameOf(gone) +
+             " left the CPG group, but it was not a member",
          gone);
   }
 
@@ -300,10 +303,10 @@ class GroupJudge {
     if (sender == member.self && size != 0) member.is_stuck_in_parts = false;
     int64_t& highest = member.highest[sender];
     if (number <= highest) {
-      return Find(
-          event, "group.once",
-          fmt::format("gets message {} of {} after message {}", number, NameOf(sender), highest),
-          sender);
+      return Find(event, "group.once",
+                  fmt::format("receives message {} from {} after message {}", number,
+                              NameOf(sender), highest),
+                  sender);
     }
     highest = number;
     const Delivered& delivered = delivered_.at({sender, number});
@@ -320,7 +323,7 @@ class GroupJudge {
           event,
           "group.gap/" +
               CauseOfLoss({sender, missing}, event.node, NodeOfProcess(sender), from, event.at),
-          fmt::format("misses {} of {}, and was not notified that it left",
+          fmt::format("misses {} from {}, and was not notified that the sender left",
                       missing == number - 1 ? fmt::format("message {}", missing)
                                             : fmt::format("messages {} to {}", missing, number - 1),
                       NameOf(sender)),
@@ -341,7 +344,7 @@ class GroupJudge {
       const size_t place = places[message];
       if (place != 0 && place < std::exchange(reached, place)) {
         return Find(*event, "group.order",
-                    "gets messages in a different order from " + NameOf(one.self), one.self);
+                    "receives messages in a different order than " + NameOf(one.self), one.self);
       }
     }
   }
@@ -417,8 +420,8 @@ class GroupJudge {
                   : CauseOfLoss(message, NodeOfProcess(without.self), NodeOfProcess(with.self),
                                 std::min(mine.begin->at, theirs.begin->at), end->at);
           Find({end->at, NodeOfProcess(one.self)}, "group.same/" + how,
-               fmt::format("went through the same memberships as {}, but only {} got message {} of "
-                           "{} in between",
+               fmt::format("went through the same memberships as {}, but only {} received message "
+                           "{} from {}",
                            NameOf(other.self), NameOf(with.self), message.second,
                            NameOf(message.first)),
                other.self);
@@ -441,7 +444,8 @@ class GroupJudge {
           // The known defect adds a process after its end. One added earlier gets another id.
           const bool stayed = ended_.contains(process) && member->added[process] < ended_[process];
           Find(at, stayed ? "group.ghost/never-left" : "group.ghost/ended",
-               "has a process of " + NameOf(process) + " in the CPG group that has ended", process);
+               "still lists a process on " + NameOf(process) + " in the CPG group after it exited",
+               process);
         }
       }
       for (const auto& [home, other] : living_) {
@@ -453,13 +457,13 @@ class GroupJudge {
   void JudgeMember(TimeAndNode at, GroupMember& member, const GroupMember& other) {
     const std::string name = NameOf(other.self);
     if (!member.view.contains(other.self)) {
-      Find(at, "group.absent", "lacks the process of the member " + name + " in the CPG group",
-           other.self);
+      Find(at, "group.absent",
+           "does not list the process on member node " + name + " in the CPG group", other.self);
     } else if (other.last_said == 0 && other.view.contains(other.self)) {
       Find(at, other.is_stuck_in_parts ? "group.flow/in-parts" : "group.flow/refused",
-           "the daemon of " + name + " takes no more messages", other.self);
+           "corosync on " + name + " no longer accepts messages", other.self);
     } else if (member.listened && member.highest[other.self] < other.last_said) {
-      Find(at, "group.flow/lost", "never gets the last message of " + name, other.self);
+      Find(at, "group.flow/lost", "never receives the last message from " + name, other.self);
     }
   }
 

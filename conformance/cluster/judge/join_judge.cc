@@ -55,7 +55,7 @@ class JoinJudge : public EventJudge {
 
  private:
   [[nodiscard]] std::string NameOf(Process process) const {
-    return fmt::format("process {} of {}", process % kProcessesOfNode,
+    return fmt::format("process {} on {}", process % kProcessesOfNode,
                        trace_.NameOf(NodeOfProcess(process)));
   }
   // `text` has {} for the other process.
@@ -105,18 +105,21 @@ class JoinJudge : public EventJudge {
     for (const Process gone : all.first(sees.left)) {
       told.erase(gone);
       if (!sees.lists_nodes && group.contains(gone) && !group[gone].left_at)
-        find("group.leave/unasked", "hears that {} leaves, which has not asked to", gone);
+        find("group.leave/unasked",
+             "is notified that {} left, but that process did not ask to leave", gone);
     }
     for (const Process come : all.subspan(sees.left, sees.joined)) told[come] = event.at;
     const bool is_first = std::exchange(joiner.view, {}).empty();
     for (const Process member : all.subspan(sees.left + sees.joined)) {
       if (!told.contains(member) && !is_first)
-        find("group.change/several", "has {}, contrary to its joined and left lists", member);
+        find("group.change/several",
+             "sees {} as a member, which contradicts the joined and left lists", member);
       joiner.view[member] = told.contains(member) ? told.at(member) : event.at;
     }
     for (const auto& [member, since] : told) {
       if (!joiner.view.contains(member))
-        find("group.change/several", "lacks {}, contrary to its joined and left lists", member);
+        find("group.change/several",
+             "does not see {} as a member, which contradicts the joined and left lists", member);
     }
   }
 
@@ -129,12 +132,13 @@ class JoinJudge : public EventJudge {
       Find(event.at, id, hears.group, hears.process, text, hears.sender);
     };
     if (hears.message == 0)
-      return find("group.whole/several", "gets a message of {} that was not sent there");
+      return find("group.whole/several",
+                  "receives a message from {} that was not sent to this group");
     if (!joiner.view.contains(hears.process))
       find(joiner.left_at ? "group.leave/still-hears" : "group.whole/before-join",
-           "gets a message of {}, though it is no member");
+           "receives a message from {} while it is not a member itself");
     if (hears.message <= std::exchange(joiner.heard[hears.sender], hears.message))
-      find("group.once/several", "gets a message of {} again, or after a later one");
+      find("group.once/several", "receives a message from {} twice or out of order");
   }
 
   [[nodiscard]] bool HasJoined(Process process) const {
@@ -145,10 +149,11 @@ class JoinJudge : public EventJudge {
   void JudgeEnd(Nanos now) {
     const bool is_interrupted = recoveries_.interrupted_at() <= now;
     if (is_interrupted || busy_at_ + kLogDelay > cluster_.looked_at()) {
-      return verdicts_.LeaveOut(
-          {now}, NotJudgedReason::kPartial, "group.ghost,group.absent,group.flow",
-          "the members of the groups of `join`",
-          is_interrupted ? "a synchronisation was interrupted" : "they still change in the end");
+      return verdicts_.LeaveOut({now}, NotJudgedReason::kPartial,
+                                "group.ghost,group.absent,group.flow",
+                                "the membership of the `join` groups",
+                                is_interrupted ? "a synchronisation was interrupted"
+                                               : "it was still changing at the end");
     }
     for (const auto& [name, group] : groups_) {
       for (const auto& [process, joiner] : group) {
@@ -161,23 +166,25 @@ class JoinJudge : public EventJudge {
         for (const auto& [member, since] : joiner.view) {
           const auto known = group.find(member);
           if (!Has(members, NodeOfProcess(member))) {
-            find("group.ghost/node-left", "has {}, but that node is not a member", member);
+            find("group.ghost/node-left",
+                 "sees {} as a member, but that node is not in the cluster", member);
           } else if (known == group.end()) {
             if (HasJoined(member))
-              find("group.ghost/never-joined", "has {}, which joined only other groups", member);
+              find("group.ghost/never-joined",
+                   "sees {} as a member, but that process joined only other groups", member);
           } else if (!known->second.is_in && !known->second.is_calling) {
             // The known defect adds a process after it has left. One added earlier gets another id.
             find(since < known->second.left_at ? "group.ghost/never-left" : "group.ghost/ended",
-                 "has {}, which has left it", member);
+                 "still sees {} as a member after that process left", member);
           }
         }
         for (const auto& [member, other] : group) {
           if (!other.is_in || other.is_calling || !Has(members, NodeOfProcess(member))) continue;
           if (!joiner.view.contains(member)) {
-            find("group.absent/several", "lacks {}", member);
+            find("group.absent/several", "does not see {} as a member", member);
           } else if (other.sent_at > joiner.view.at(member) &&
                      (!joiner.heard.contains(member) || joiner.heard.at(member) < other.sent)) {
-            find("group.flow/several", "never gets the last message of {}", member);
+            find("group.flow/several", "never receives the last message from {}", member);
           }
         }
       }

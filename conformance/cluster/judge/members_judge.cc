@@ -283,16 +283,16 @@ class MembersJudge : public EventJudge {
   }
 
   void JudgeSpin(const ClusterEvent& event) {
-    const std::string text = "corosync polls for a second without any wait";
+    const std::string text = "corosync busy-loops for a second";
     switch (event.As<ev::Spins>().spin) {
       case Spin::kClientWaits:
         return verdicts_.FindIn(kDaemonProgram, event, "daemon.spin/client-waits",
-                                text + ", while a client waits");
+                                text + " while a client is waiting");
       case Spin::kNoClient:
         return verdicts_.FindIn(kDaemonProgram, event, "daemon.spin/no-client", text);
       default:
         return verdicts_.FindIn(kDaemonProgram, event, "daemon.spin",
-                                "corosync never waits, though nothing happens");
+                                "corosync busy-loops although the cluster is idle");
     }
   }
 
@@ -306,7 +306,7 @@ class MembersJudge : public EventJudge {
         AddListed(clauses, id, ",");
     }
     verdicts_.LeaveOut(at, NotJudgedReason::kPartial, clauses,
-                       knows_return ? "a part of the end" : "the end", why);
+                       knows_return ? "a part of the final state" : "the final state", why);
   }
 
   // Such a knet drops each link soon after it has come up. The cluster may still form for a moment,
@@ -316,14 +316,14 @@ class MembersJudge : public EventJudge {
     if (!crypto.starts_with("none") || crypto.ends_with("none") ||
         std::has_single_bit(plan_.members()))
       return;
-    verdicts_.Find(at, kIdOfHashOnly,
-                   "can keep no link: with a hash and no cipher, its knet has computed an "
-                   "impossible MTU");
+    verdicts_.Find(
+        at, kIdOfHashOnly,
+        "loses all its links: with a hash and no cipher, knet computed an impossible MTU");
     verdicts_.GiveUp({"knet on " + trace_.NameOf(at.node) + " has an impossible MTU"});
   }
 
   void GiveUpOnForming() {
-    std::string states = "waited for all nodes that start at once to be members, and quorate:\n";
+    std::string states = "timed out waiting for all initial nodes to become quorate members:\n";
     for (const int i : NodesIn(cluster_.running())) {
       const ev::Quorum quorum = cluster_[i].quorum();
       states += fmt::format(
@@ -332,7 +332,7 @@ class MembersJudge : public EventJudge {
                               : (quorum.is_quorate ? "is quorate with " : "is not quorate with ") +
                                     trace_.NamesOf(quorum.members));
     }
-    verdicts_.GiveUp({"the cluster has not formed after " +
+    verdicts_.GiveUp({"the cluster did not form within " +
                           FormatDuration(rules_.timing.patience / kSecond * kSecond),
                       states});
   }
@@ -357,17 +357,17 @@ class MembersJudge : public EventJudge {
       return LeaveOutFinalState(event, "the nodes have different settings");
     }
     if (plan_.Where([&](int i) { return At(i).has_old_nodelist && !cluster_[i].stops; }) != 0) {
-      return LeaveOutFinalState(event, "a node has missed the reload of the nodelist");
+      return LeaveOutFinalState(event, "a node missed the reload of the nodelist");
     }
     // Skip the final state if the other nodes have had no time to recover. That happens when a
     // daemon's request to end waits behind other messages until the run is nearly over.
     if (ended_at_ && event.at < *ended_at_ + 2 * rules_.timing.detect) {
-      return LeaveOutFinalState(event, "a daemon has only just ended");
+      return LeaveOutFinalState(event, "a daemon exited just before the run ended");
     }
-    LeaveOutFinalState(event, "the cluster has not recovered", /*knows_return=*/true);
+    LeaveOutFinalState(event, "the cluster did not recover", /*knows_return=*/true);
     const NodeSet running = cluster_.running();
-    const std::string late =
-        FormatDuration(rules_.timing.patience / kSecond * kSecond) + " after the last failure it ";
+    const std::string late = FormatDuration(rules_.timing.patience / kSecond * kSecond) +
+                             " after the last fault, this node ";
     const auto find = [&](int node, const std::string& id, const std::string& text) {
       verdicts_.FindIn(AnyNode::kBlockedDaemon, {event.at, node}, id, late + text);
     };
@@ -379,7 +379,7 @@ class MembersJudge : public EventJudge {
         const bool moves = event.at - node.phase_at < 2 * rules_.timing.detect;
         const auto known = IdOfStall("members.return", node.reach, event.at);
         if (reason == "stop" && node.stops) {
-          return find(i, "daemon.hang/at-stop", "has not ended after SIGTERM");
+          return find(i, "daemon.hang/at-stop", "is still running corosync despite SIGTERM");
         }
         if (reason == "forming" && (moves || node.phase < Phase::kMembership)) {
           const bool alone = (node.reach & running) == Only(i);
@@ -387,15 +387,15 @@ class MembersJudge : public EventJudge {
           const std::string how = is_unchecked ? "interface-unchecked"
                                   : alone      ? "forming-alone"
                                                : "forming";
-          return find(i, known.value_or("members.return/" + how), "still forms memberships");
+          return find(i, known.value_or("members.return/" + how), "is still forming memberships");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
-          return find(i, known.value_or("members.return/synchronising"), "still synchronises");
+          return find(i, known.value_or("members.return/synchronising"), "is still synchronising");
         }
         if (reason == "apart" && quorum.members != (node.reach & running)) {
           const bool more = (quorum.members & ~(node.reach & running)) != 0;
           return find(i, more ? "members.return/stale" : "members.return/apart",
-                      "has the members " + trace_.NamesOf(quorum.members) + ", but reaches " +
+                      "has the members " + trace_.NamesOf(quorum.members) + ", but can reach " +
                           trace_.NamesOf(node.reach & running));
         }
       }
@@ -407,7 +407,7 @@ class MembersJudge : public EventJudge {
     const std::string members = trace_.NamesOf(quorum.members);
     if (!node.cmap) {
       verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "daemon.hang/no-answer",
-                       "corosync does not answer a client of CMAP");
+                       "corosync does not answer a CMAP client");
     } else if (*node.cmap != quorum.members) {
       verdicts_.Find(
           at, "members.cmap",
@@ -441,14 +441,15 @@ class MembersJudge : public EventJudge {
                                  quorum.is_quorate ? "" : "not ", trace_.NamesOf(quorum.members)));
     };
     if ((answers.quorate != 0) != quorum.is_quorate) {
-      differs("quorum_getquorate", fmt::format("quorum_getquorate says {}", answers.quorate));
+      differs("quorum_getquorate", fmt::format("quorum_getquorate returns {}", answers.quorate));
     }
     if (answers.has_quorate_flag != quorum.is_quorate) {
-      differs("flag", quorum.is_quorate ? "votequorum_getinfo lacks the quorate flag"
-                                        : "votequorum_getinfo has the quorate flag");
+      differs("flag", quorum.is_quorate ? "votequorum_getinfo does not set the quorate flag"
+                                        : "votequorum_getinfo sets the quorate flag");
     }
     if (const NodeSet voters = answers.voters; voters != quorum.members) {
-      return differs("voters", "votequorum_getinfo calls these members: " + trace_.NamesOf(voters));
+      return differs("voters",
+                     "votequorum_getinfo reports these members: " + trace_.NamesOf(voters));
     }
     if (rules_.by_majority && (answers.votes != std::popcount(quorum.members) ||
                                answers.expected_votes != std::popcount(plan_.members()))) {
@@ -457,7 +458,8 @@ class MembersJudge : public EventJudge {
     }
   }
 
-  static constexpr char kOtherVotes[] = "a quorum device or the plan's votes decide";
+  static constexpr char kOtherVotes[] =
+      "quorum depends on a quorum device, or on votes that the plan sets";
 
   ClusterRules rules_ = case_.rules;
   std::optional<Nanos> votes_changed_at_;  // when a command first changed the votes

@@ -86,10 +86,11 @@ class ReloadJudge : public EventJudge {
   void Finish(Nanos now, bool whole) override {
     if (whole && unjudged_bad_reloads_ > 0)
       verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "reload.keys", "a `bad_reload`",
-                         "no daemon has answered it at rest, or a command has set keys meanwhile");
+                         "no daemon answered it while the cluster was stable, or a command set "
+                         "keys at the same time");
     if (!whole || !is_owed_) return;
     verdicts_.Suspend(now, "reload.keys",
-                      "no daemon has taken all of the last file, or a step has set keys",
+                      "no daemon accepted the whole of the last configuration, or a step set keys",
                       "a part of reload.keys");
   }
 
@@ -143,7 +144,9 @@ class ReloadJudge : public EventJudge {
     // Every corosync so far deletes keys here (docs/corosync/findings-corosync.md). Make no remark
     // for derived keys, such as nodelist.local_node_pos, or each refusal would get one.
     if (!cluster_.SettingsOf(at.node).contains(key)) return;
-    verdicts_.Remark(at, text + "; corosync deletes what a file lacks before it checks the file");
+    verdicts_.Remark(at, text +
+                             "; corosync deletes the keys that are missing from a file before it "
+                             "validates the file");
   }
 
   void Compare(const ClusterEvent& reloaded, const Settings& restarted) {

@@ -92,12 +92,13 @@ bool AsksDaemonToEnd(const ev::Effect& done) {
 
 std::string SentenceOfEffect(const ev::Effect& done) {
   using enum CommandEffect;
-  if (done.effect == kUsesSockets) return "what a command requests over sockets is not recorded";
+  if (done.effect == kUsesSockets)
+    return "cmapsim cannot see a command's requests over the socket transport";
   if (done.effect == kSignalsDaemon)
-    return "a command has sent " + SignalName(done.signal) + " to corosync";
-  if (done.effect == kWritesDisk) return "a command has written to a shared disk";
-  if (done.effect == kStartsDaemon) return "a command has started a corosync";
-  return "the plan has changed " + (done.effect == kSetsVotes ? "votes" : done.key);
+    return "a command sent " + SignalName(done.signal) + " to corosync";
+  if (done.effect == kWritesDisk) return "a command wrote to a shared disk";
+  if (done.effect == kStartsDaemon) return "a command started corosync";
+  return "the plan changed " + (done.effect == kSetsVotes ? "votes" : done.key);
 }
 
 }  // namespace cluster

@@ -172,11 +172,11 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
     }
     rules.device_poll = timeout / 2 * kMillisecond;
   }
-  if (has("two_node") && nodes == 2) rules.may_split = "two_node leaves the choice to fencing";
+  if (has("two_node") && nodes == 2) rules.may_split = "two_node relies on fencing to resolve this";
   if (has("last_man_standing") && !rules.waits_for_all) {
     rules.may_split = "votequorum(5) requires wait_for_all with last_man_standing";
   }
-  if (expects || by_hand) rules.may_split = "the plan changes the votes that nodes expect";
+  if (expects || by_hand) rules.may_split = "the plan changes the expected votes";
   // The nodelist may have nodes that are no machines of the plan.
   const bool lists_more = std::cmp_greater(values.count("nodelist.node.ring0_addr"), nodes);
   rules.one_verdict = !device && !by_hand;

@@ -289,8 +289,8 @@ ErrorOr<ClusterRun> RunCluster(const ClusterPlan& plan, const Builds& builds,
   if (world) follow(world->trace);
   const RunEnding ending = world ? world->ending : RunEnding();
   if (ending.limit == RunLimit::kRealTime) {
-    judge.GiveUp("the run takes more than " +
-                 FormatDuration(BoundsFor(plan, builds).real_limit_ns) + " of real time");
+    judge.GiveUp("the run took more than " + FormatDuration(BoundsFor(plan, builds).real_limit_ns) +
+                 " of real time");
   }
   judge.Finish(ending);
   if (options.follows) options.follows(judge.trace());

@@ -99,7 +99,7 @@ class ClusterSteps {
       if (!has_existed_[i])
         Note(kNoNode,
              ev::NoEffect{-1, false,
-                          "no node has had the file " + plan_.once[i] + " of `once` at any check"});
+                          "the file " + plan_.once[i] + " from `once` was never seen on any node"});
     }
     SwitchOff();
   }
@@ -515,11 +515,11 @@ class ClusterSteps {
     AwaitCommands();
     const bool awaits_rest = !plan_.cib.empty() || power_.is_in_use();
     if (awaits_rest && AwaitFinalResourceState() == Rest::kResetLoop) {
-      return Note(kNoNode, ev::Unjudged{"a node is reset again and again"});
+      return Note(kNoNode, ev::Unjudged{"a node is reset repeatedly"});
     }
     const char* problem = WhyLinksExcuseInstability(RunningNodes());
     if (std::ranges::any_of(nodes_, &NodeSteps::HasForeignDaemon)) {
-      problem = "a command has started a corosync";
+      problem = "a command started corosync";
     }
     if (problem != nullptr) {
       if (!awaits_rest) PassTimeUntil(WorldTime() + 2 * timing_.detect);
@@ -531,7 +531,7 @@ class ClusterSteps {
       return RecordEndState();  // a command has just used the power
     for (const NodeSteps& node : nodes_) node.OfferStopIfDaemonHangs();
     constexpr char kReordered[] =
-        "the cluster has not come back, but jitter without `ordered: true` reorders";
+        "the cluster did not recover, but `jitter` without `ordered: true` reorders packets";
     if (!comes_back && AnyLinkReorders(RunningNodes()))
       return Note(kNoNode, ev::Unjudged{kReordered});
     if (!comes_back) return Note(kNoNode, ev::Restless());

@@ -104,7 +104,7 @@ auto BehaviourOf(const Link& link) {
 const char* WhyLinksWouldNotChange(const ClusterPlan& plan, const ClusterStep& step) {
   if (plan.Where([&](int node) { return IsDownAfter(step, node) != MachineAt(node).down; }) != 0)
     return nullptr;
-  if (step.verb == Verb::kDown) return "the interface is down already";
+  if (step.verb == Verb::kDown) return "the interface is already down";
   bool has_links = false;
   bool changes = false;
   ForEachLink(plan, step, [&](int from, int to, const Link& link) {
@@ -116,10 +116,10 @@ const char* WhyLinksWouldNotChange(const ClusterPlan& plan, const ClusterStep& s
   });
   if (changes) return nullptr;
   if (!has_links) return "it names no link between two nodes";
-  if (step.verb == Verb::kCut) return "its links are cut already";
+  if (step.verb == Verb::kCut) return "its links are already cut";
   if (step.verb == Verb::kHeal) return "its links have no fault";
   return step.mtu_bytes >= kMtu ? "no packet exceeds 1500 bytes"
-                                : "its links have that value already";
+                                : "its links already have that value";
 }
 
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
@@ -186,7 +186,7 @@ const char* WhyLinksExcuseInstability(NodeSet nodes) {
         if (!IsUsable(from, to, ring)) continue;
         if (!IsUsable(to, from, ring)) return "a link works in one direction only";
         if (IsDegraded(LinkAt(from, to, ring)))
-          return "a link is still slow, lossy or of a smaller MTU";
+          return "a link is still slow or lossy, or has a reduced MTU";
       }
     }
   }

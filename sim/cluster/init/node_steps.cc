@@ -33,7 +33,7 @@ inline namespace init {
 namespace {
 
 constexpr std::string_view kIsOff = "the power is off";
-constexpr std::string_view kNoDaemon = "corosync does not run";
+constexpr std::string_view kNoDaemon = "corosync is not running";
 
 }  // namespace
 
@@ -128,14 +128,15 @@ std::string_view NodeSteps::WhyNoEffect(const ClusterStep& step) const {
     case Verb::kStop:
       return WhyNoStop();
     case Verb::kRemove:
-      return Has(unlisted_, index_) ? "corosync is removed already" : "";
+      return Has(unlisted_, index_) ? "corosync was already removed" : "";
     case Verb::kFreeze:
-      return node_.machine().frozen_until >= WorldTime() + step.duration ? "a longer freeze lasts"
-                                                                         : "";
+      return node_.machine().frozen_until >= WorldTime() + step.duration
+                 ? "a longer freeze is in progress"
+                 : "";
     case Verb::kKillProgram:
       return due_programs_.contains(step.program - 1) || ProcessOfProgram(step.program - 1)
                  ? ""
-                 : "the program does not run";
+                 : "the program is not running";
     default:
       return WhyNoEffectOnDaemon(step);
   }
@@ -144,17 +145,17 @@ std::string_view NodeSteps::WhyNoEffect(const ClusterStep& step) const {
 std::string_view NodeSteps::WhyNoStart() const {
   if (planned_.member) {
     const bool has_all = !served_ || (killed_programs_.empty() && services_.has_all());
-    return runs_on() && has_all ? "corosync is running already" : "";
+    return runs_on() && has_all ? "corosync is already running" : "";
   }
   for (int index = 0; index < std::ssize(planned_.programs); ++index) {
     if (!ProcessOfProgram(index)) return {};
   }
-  return !is_off() && services_.has_all() ? "everything is running already" : "";
+  return !is_off() && services_.has_all() ? "everything is already running" : "";
 }
 
 std::string_view NodeSteps::WhyNoStop() const {
   if (runs_on() || next_start_) return {};
-  if (stops_ || services_.shuts_down()) return "corosync is stopping already";
+  if (stops_ || services_.shuts_down()) return "corosync is already stopping";
   const bool stops_more =
       scenario_.plan.cib.empty() ? services_.is_starting() : services_.has_any();
   return stops_more ? "" : kNoDaemon;
@@ -166,11 +167,12 @@ std::string_view NodeSteps::WhyNoEffectOnDaemon(const ClusterStep& step) const {
   if (!needs_daemon) return {};
   if (!runs()) return kNoDaemon;
   if (step.verb == Verb::kPause)
-    return held_until() >= WorldTime() + step.duration ? "a longer pause or freeze lasts" : "";
+    return held_until() >= WorldTime() + step.duration ? "a longer pause or freeze is in progress"
+                                                       : "";
   if (step.has(StepRow::kChangesGroup)) {
     const bool joins = step.verb == Verb::kJoin;
     if (joins != group_members_.HasJoined(step)) return {};
-    return joins ? "the process is in the group already" : "the process is not in the group";
+    return joins ? "the process is already in the group" : "the process is not in the group";
   }
   return step.has(StepRow::kNeedsTalk) && !served_ ? "corosync is not ready yet" : "";
 }

@@ -44,7 +44,7 @@ void StepEffects::Examine(const ClusterStep& step, int number) {
   if (step.verb == Verb::kClock && step.jump == 0) return RecordNoEffect(number, "its `by` is 0");
   if (step.verb == Verb::kFreeze || step.verb == Verb::kClock || step.verb == Verb::kReload) {
     const bool reloads = step.verb == Verb::kReload;
-    const std::string why = reloads ? "corosync does not run on " : "the power is off on ";
+    const std::string why = reloads ? "corosync is not running on " : "the power is off on ";
     const Dormant dormant = {{number, false, why + NamesOf(nodes)},
                              nodes,
                              step.verb == Verb::kFreeze ? WorldTime() + step.duration : kNever,
@@ -82,11 +82,10 @@ void StepEffects::ExamineSettings(int number, NodeSet nodes) const {
     const auto starts_something = [&](int i) {
       return Has(nodes, i) && At(i).WhyNoEffect({.verb = Verb::kStart}).empty();
     };
-    RecordNoEffect(
-        number,
-        "corosync is running already on " + NamesOf(running) +
-            ", and keeps its settings and its build; expected a `stop` before it, or `reload`",
-        /*is_partial=*/plan_.Where(starts_something) != 0);
+    RecordNoEffect(number,
+                   "corosync is already running on " + NamesOf(running) +
+                       ", and keeps its settings and build; `stop` it first, or use `reload`",
+                   /*is_partial=*/plan_.Where(starts_something) != 0);
   } else if ((nodes & plan_.members()) == 0) {
     RecordNoEffect(number, "a host has no corosync to configure", /*is_partial=*/true);
   }
@@ -123,7 +122,7 @@ void StepEffects::ExaminePart(const ClusterStep& step, int number, NodeSet nodes
     crashes = true;
     if (plan_.Where([&](int i) { return Has(nodes, i) && At(i).Runs(resource); }) != 0) return;
   }
-  if (crashes) return RecordNoEffect(number, step.part + " does not run on " + NamesOf(nodes));
+  if (crashes) return RecordNoEffect(number, step.part + " is not running on " + NamesOf(nodes));
   faults_.push_back(number);
 }
 
@@ -151,7 +150,7 @@ void StepEffects::Finish() {
     } else if (index < TheCluster().was_injected.size() && !TheCluster().was_injected[index]) {
       RecordNoEffect(number,
                      "no " + (step.operation.empty() ? "operation" : "`" + step.operation + "`") +
-                         " of " + step.part + " has run" +
+                         " of " + step.part + " ran" +
                          (step.nodes == 0 ? "" : " on " + NamesOf(step.nodes)) +
                          " while the fault lasted");
     }

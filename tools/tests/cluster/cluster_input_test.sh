@@ -33,7 +33,7 @@ corosync: |
     $setting
     max_messages: 9
   }"
-  says_last 'plan.yaml:6: corosync on node1 ended before the cluster formed'
+  says_last 'plan.yaml:6: corosync on node1 exited before the cluster formed'
 done
 pair 2 'steps:
   - {kill: b}

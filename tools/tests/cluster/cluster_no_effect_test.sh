@@ -27,21 +27,21 @@ programs: sleep 1000
 once: /run/mistyped
 steps:
   - {heal: all} # its links have no fault
-  - {latency: 200us} # that value already
+  - {latency: 200us} # already have that value
   - {mtu: 9000} # no packet exceeds 1500
   - {wait: 1ms, cut: a, and: a} # names no link
   - {cut: c}
-  - {cut: c} # cut already
+  - {cut: c} # already cut
   - {down: c}
-  - {down: c} # down already
+  - {down: c} # already down
   - {wait: 1ms, heal: all}
-  - {start: a} # running already on a
+  - {start: a} # already running on a
   - {start: b, corosync: {totem.token: 9000}} # keeps its settings
   - {kill_program: 1, on: a}
-  - {kill_program: 1, on: a} # the program does not run on a
+  - {kill_program: 1, on: a} # the program is not running on a
   - {start: [a, b]}
   - {join: g, on: a}
-  - {join: g, on: a} # in the group already on a
+  - {join: g, on: a} # already in the group on a
   - {leave: g, on: b} # not in the group on b
   - {leave: g, on: all}
   - {pause: a, for: 0s} # is 0
@@ -51,19 +51,19 @@ steps:
   - {freeze: c, for: 1ms} # the power is off on c
   - {clock: c, by: 1h}
   - {reload: {totem.join: 60}, on: c}
-  - {stop: c} # corosync does not run on c
-  - {pause: c, for: 1s} # corosync does not run on c
-  - {kill_corosync: c} # corosync does not run on c
+  - {stop: c} # corosync is not running on c
+  - {pause: c, for: 1s} # corosync is not running on c
+  - {kill_corosync: c} # corosync is not running on c
   - {say: 1, on: [a, c]} # part of this say
-  - {rejoin: c} # corosync does not run on c
+  - {rejoin: c} # corosync is not running on c
   - {wait: 1s, start: all}
   - {wait: 3s, reload: {totem.cluster_name: other}} # cannot be changed at run-time
   - {wait: 1s, stop: b}
-  - {stop: b} # stopping already on b
+  - {stop: b} # already stopping on b
   - {wait: 3s, when: commit, at: b, kill: b} # was not reached
   - {clock: b, by: 1h} # the power is off on b" --trace="$work/trace"
 has_its_notes
-says "no node has had the file /run/mistyped of \`once\`"
+says "the file /run/mistyped from \`once\` was never seen"
 in_order '* heal: all' '* step 1 has no effect: its links have no fault'
 call 0 report "$work/trace"
 prints 'heal: all (no effect)'
@@ -72,9 +72,9 @@ test_case 'steps of resources and disks'
 with_cib 2 "$PWD/fixtures/clusters/pacemaker/fence-delay.xml" 'attributes: {alpha: {sight: east, standby: "off"}}
 disks: /dev/sdb
 steps:
-  - {fail: vip, on: beta} # vip does not run on beta
+  - {fail: vip, on: beta} # vip is not running on beta
   - {repair: vip} # vip has no such fault
-  - {hang: vip, operation: promote} # of vip has run while the fault lasted
+  - {hang: vip, operation: promote} # of vip ran while the fault lasted
   - {fail: /dev/sdb} # neither sbd nor a command
   - {slow: vip, operation: stop, by: 1s}
   - {fail: vip}
@@ -85,7 +85,7 @@ says 'the attribute sight has no effect'
 
 test_case 'the status, and searches'
 idle='steps:
-  - {start: a} # running already
+  - {start: a} # already running
   - {stop: b}'
 pair 0 'steps: [{start: a, optional: true}, {stop: b}]' --strict
 pair 0 $'generated: true\n'"$idle"

@@ -71,7 +71,7 @@ prints '! resource.nowhere/no-quorum: vip runs nowhere'
 helps 'two_node: 1'
 sed 's/fence_ipmilan/fence_scsi/' "$examples/fence-race.xml" >"$work/scsi.xml"
 with_cib 0 scsi.xml 'steps: [{after: 1s, cut: beta}]'
-in_order 'from the storage, with' 'its own key is gone'
+in_order 'from the storage, with' 'own reservation key was removed'
 [[ $out != *'is off'* ]] || fail "$last" 'a node is off' "$out"
 
 test_case "a stop that hangs leads to fencing, and a fence device can share its node's power"
@@ -130,12 +130,12 @@ test_case 'what cannot be judged'
 # Without crm_simulate's answer nobody knows whether a resource that is down could run.
 with_cib 2 banned.xml 'files: {/usr/sbin/crm_simulate: {text: "#!/bin/sh\nexit 1\n", mode: 755}}
 steps: [{after: 5s, fail: vip, operation: start}, {after: 6s, fail: vip}]'
-says_last 'where the resources are is not judged'
+says_last 'resource placement is not judged'
 
 sed "s|^cib: |&$examples/|" "$examples/fence-loop.yaml" >"$work/loop.yaml"
 printf 'allow: fencing.loop\nresources: {vip: {runs_on: beta}}\n' >>"$work/loop.yaml"
 call 2 cluster "$work/loop.yaml"
-says_last 'where the resources are is not judged'
+says_last 'resource placement is not judged'
 
 sed 's/name="monitor" interval="10s"/& speed="3"/' "$examples/fence-race.xml" >"$work/invalid.xml"
 with_cib 2 invalid.xml ''
@@ -145,7 +145,7 @@ with_cib 1 no-device.xml ''
 prints '! resource.nowhere/no-fence-device'
 says 'no STONITH resources'
 helps 'pcs stonith create pdu'
-says_last 'pacemaker has started no resource'
+says_last 'pacemaker did not start any resource'
 cluster 2 "nodes: [a, b]
 cib: $examples/fence-race.xml"
 says 'has the node "alpha", but corosync has "a"'

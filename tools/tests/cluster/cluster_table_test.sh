@@ -105,7 +105,7 @@ prints 'it is unmanaged, because site has is-managed=false'
 
 cib "$vip" stonith-watchdog-timeout=4
 row 1 1 "$work/three.conf" "$work/cib.xml"
-in_order 'after it has logged' 'too short' 'worst problem: even without a failure' \
+in_order 'after logging' 'too short' 'worst problem: even without a failure' \
   'remedy.watchdog-timeout' 'it helps'
 
 printf '%s\n' '==Dumping header on disk /dev/sdb' 'Timeout (watchdog) : 10' 'Timeout (msgwait)  : 20' >"$work/dump"

@@ -159,7 +159,7 @@ test_case 'clusters that never form'
 
 cluster 2 "nodes: [a, {name: b, later: true}]
 $quick"
-says 'waited for all nodes'
+says 'waiting for all initial nodes'
 says 'a is not quorate with a'
 
 finish

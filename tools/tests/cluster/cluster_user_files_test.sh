@@ -93,7 +93,7 @@ cib "$unfenced" "<primitive id='one' class='systemd' type='x'/><primitive id='tw
 with_cib 2 loop.xml ''
 says 'pacemaker treats one otherwise'
 in_order 'flag starts' 'flag stops' 'flag starts'
-says_last 'starts or promotes flag again and again'
+says_last 'starts or promotes flag repeatedly'
 
 test_case 'stand-ins'
 

@@ -51,7 +51,7 @@ for shell in sh bash; do
 done
 pair 0 'steps: [{run: "if optional; then exit 1; fi", status: 0}]'
 pair 0 'steps: [{run: sleep 1d}, {run: optional && echo yes; true}]'
-says_last 'a part of "sleep 1d" is not judged: it has not ended'
+says_last 'a part of "sleep 1d" is not judged: the command was still running at the end'
 says_last '"optional" is not found'
 # shellcheck disable=SC2016 # the node expands it
 pair 1 'steps: [{run: "echo $((1 + 1)) files; echo $((1 + 2)) are bad; exit 1", status: 0}]'
@@ -73,13 +73,13 @@ says_last CS_ERR_ACCESS
 test_case 'what is not judged'
 
 pair 0 'steps: [{cut: a, from: b}]'
-says_last 'the end is not judged: a link works in one direction only'
+says_last 'the final state is not judged: a link works in one direction only'
 call 2 cluster "$work/plan.yaml" --clause='members.*'
 call 0 cluster "$work/plan.yaml" --runs=2
 says_last 'the final state of 2 runs is not judged'
 says 'a link works in one direction only'
 pair 2 $'oracles: "true"\nsteps: [{cut: a, from: b}]'
-says_last 'what the oracles say is not judged'
+says_last 'the result of the oracles is not judged'
 
 test_case 'only the links of the nodelist count'
 

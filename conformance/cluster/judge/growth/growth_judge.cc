@@ -59,7 +59,7 @@ class GrowthJudge : public EventJudge {
   }
 
   void Finish(Nanos now, bool /*whole*/) override {
-    if (series_.rounds == 0) return verdicts_.Suspend(0, kClause, "no step has measured a daemon");
+    if (series_.rounds == 0) return verdicts_.Suspend(0, kClause, "no `measure` step ran");
     EndSeries(now);
     if (!has_series_) LeaveOut(now, "it needs eight rounds of the same steps");
   }

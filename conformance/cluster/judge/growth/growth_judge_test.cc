@@ -45,7 +45,7 @@ TEST_F(Growth, IsNeitherAPoolThatFillsNorAPeakNorNoise) {
 }
 
 TEST_F(Growth, NeedsEightRoundsOfOneDaemon) {
-  EXPECT_EQ(Result(), "not judged: no step has measured a daemon");
+  EXPECT_EQ(Result(), "not judged: no `measure` step ran");
   AddRounds({0, 1, 2, 3});
   EXPECT_TRUE(Result().ends_with("it needs eight rounds of the same steps")) << Result();
   cluster_.Event(now_, "a", ev::Start());

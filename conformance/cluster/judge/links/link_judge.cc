@@ -73,15 +73,15 @@ class LinkJudge : public EventJudge {
   void Finish(Nanos /*now*/, bool /*whole*/) override {
     if (!has_crypto_)
       verdicts_.Suspend(0, "links.crypto",
-                        "no corosync is known to start with another cipher, hash or key");
+                        "no node is known to have started with a different cipher, hash or key");
     constexpr char kNoStatistics[] =
-        "it needs knet's statistics of two steady links, at most 8 machines, and a cluster that "
+        "it needs knet statistics for two stable links, at most 8 machines, and a cluster that "
         "recovers";
     if (!has_status_ && !plan_.tools) verdicts_.Suspend(0, "links.status", kNoStatistics);
     if (has_traffic_) return;
     verdicts_.Suspend(0, "links.traffic",
                       !has_status_           ? kNoStatistics
-                      : why_unknown_.empty() ? "too little data was sent in the end"
+                      : why_unknown_.empty() ? "too little data was sent at the end of the run"
                                              : why_unknown_);
   }
 
@@ -114,10 +114,11 @@ class LinkJudge : public EventJudge {
         continue;
       if (other.crypto == node.crypto) {
         if (!HaveOtherKeys(node, other)) continue;
-        verdicts_.Find(event, "links.crypto/key",
-                       fmt::format("joins {}, which has another key; their cipher and hash are {}",
-                                   plan_.NameOf(index), node.crypto),
-                       Only(index));
+        verdicts_.Find(
+            event, "links.crypto/key",
+            fmt::format("joins {}, which has a different key; their cipher and hash are {}",
+                        plan_.NameOf(index), node.crypto),
+            Only(index));
         continue;
       }
       verdicts_.Find(event, "links.crypto",
@@ -128,7 +129,8 @@ class LinkJudge : public EventJudge {
   }
 
   void OnLog(int index, LogMeaning meaning) {
-    if (meaning == LogMeaning::kRefusesReload) why_unknown_ = "a daemon refuses its file";
+    if (meaning == LogMeaning::kRefusesReload)
+      why_unknown_ = "a daemon rejected its configuration file";
     if (meaning != LogMeaning::kReloads) return;
     LinkedNode& node = nodes_[index];
     const Settings& settings = cluster_.SettingsOf(index);

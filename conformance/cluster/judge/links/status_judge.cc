@@ -129,19 +129,20 @@ class StatusJudge : public EventJudge {
     };
     if (status.is_refused) return find("refused", "fails");
     if (status.enabled_links != configured) {
-      return find("enabled", fmt::format("calls these links enabled: {}; the nodelist has {}",
+      return find("enabled", fmt::format("reports these links as enabled: {}; the nodelist has {}",
                                          NumbersIn(status.enabled_links), NumbersIn(configured)));
     }
     const auto known = WorkingLinks(event, status);
     if (!known) return;
     const uint32_t working = *known;
     if (status.connected_links != working) {
-      return find("connected", fmt::format("calls these links connected: {}; these work: {}",
-                                           NumbersIn(status.connected_links), NumbersIn(working)));
+      return find("connected",
+                  fmt::format("reports these links as connected: {}; the working links are: {}",
+                              NumbersIn(status.connected_links), NumbersIn(working)));
     }
     if (status.is_reachable != (working != 0))
-      find("reachable",
-           status.is_reachable ? "says reachable, but no link works" : "says unreachable");
+      find("reachable", status.is_reachable ? "reports the node as reachable, but no link works"
+                                            : "reports the node as unreachable, but a link works");
   }
 
   void JudgeAddresses(const ClusterEvent& event, const ev::PeerAddresses& answer) {
@@ -160,8 +161,8 @@ class StatusJudge : public EventJudge {
             ? "listed-twice"
             : "addresses";
     verdicts_.Find(event, std::string("links.status/") + how,
-                   fmt::format("for {}, corosync_cfg_get_node_addrs has {}, those of these "
-                               "links: {}; the nodelist has {}",
+                   fmt::format("for {}, corosync_cfg_get_node_addrs returns {}, for these links: "
+                               "{}; the nodelist has {}",
                                plan_.NameOf(answer.peer), Count(answer.count, "address"),
                                NumbersIn(named), NumbersIn(configured)),
                    Only(answer.peer));
@@ -188,7 +189,7 @@ class StatusJudge : public EventJudge {
     // down. So do not judge these cases.
     if (!is_known_ || plan_.unlisted() != 0 || cfgtool_.peers().size() < 2 ||
         Has(ever_down_, event.node))
-      return cfgtool_.LeaveOut("the plan does not tell which links it must show");
+      return cfgtool_.LeaveOut("the plan does not determine which links it must show");
     cfgtool_.Expect("the links", numbers,
                     NumbersIn(LinksOfNode(cluster_.SettingsOf(event.node), event.node)));
     for (auto& [each, link] : links) JudgeShownLink(event, each, link);
@@ -223,7 +224,7 @@ class StatusJudge : public EventJudge {
     const uint32_t configured = LinksOfNode(cluster_.SettingsOf(event.node), event.node);
     if (!is_known_ || configured == 0 || (configured >> link.number & 1U) != 0) return;
     verdicts_.Find(event, "links.status/statistics",
-                   fmt::format("has statistics of link {}; the nodelist has {}", link.number,
+                   fmt::format("has statistics for link {}; the nodelist has {}", link.number,
                                NumbersIn(configured)));
   }
 

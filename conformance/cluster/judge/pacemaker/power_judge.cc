@@ -140,8 +140,8 @@ class PowerJudge : public EventJudge {
     if (!doubt_.empty())
       verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "a part of fencing.healthy");
     verdicts_.Find({event.at, node}, IdOfReset(event, "fencing.healthy"),
-                   "is " + how + ", though nothing has happened to it, and it reaches " +
-                       (std::popcount(working()) == 1 ? "all that is left" : "a majority"));
+                   "is " + how + ", although it is healthy and can reach " +
+                       (std::popcount(working()) == 1 ? "all remaining nodes" : "a majority"));
   }
 
   void OnFence(const ClusterEvent& event, const ev::Fence& fence) {
@@ -157,8 +157,9 @@ class PowerJudge : public EventJudge {
     const std::string how = CauseOfPowerOff(trace_, power);
     ReportIfNodeWasHealthy(event, event.node, how);
     if (++resets_[event.node] == kResetsOfLoop) {
-      verdicts_.Find(event, "fencing.loop",
-                     fmt::format("is off for the third time since the last step, now {}", how));
+      verdicts_.Find(
+          event, "fencing.loop",
+          fmt::format("goes down for the third time since the last step; this time it is {}", how));
     }
     const int by = power.by;
     if (power.cause == PowerCause::kFenced) fenced_by_[event.node] = by;

@@ -75,8 +75,7 @@ TEST(PowerJudge, SaysThatChangedVotesMayExplainAReset) {
     return PowerOff(MadeUpCluster(3, "").Event(1, "a", ev::Effect{effect}), 2, "c")
         .ResultOf("fencing.healthy");
   };
-  EXPECT_EQ(after(CommandEffect::kSetsVotes),
-            "not judged after 2.0 s: the plan has changed votes");
+  EXPECT_EQ(after(CommandEffect::kSetsVotes), "not judged after 2.0 s: the plan changed votes");
   EXPECT_EQ(after(CommandEffect::kWritesDisk), "broken");  // there is no sbd
 }
 

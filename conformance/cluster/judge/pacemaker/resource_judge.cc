@@ -55,7 +55,7 @@ class ResourceJudge : public EventJudge {
     CountStart(event);
     if (event.kind == EventKind::kFormed && !has_had_coordinator_ &&
         cluster_.With(&ObservedNode::has_lost_power) == 0)
-      GiveUp("pacemaker has elected no DC");
+      GiveUp("pacemaker did not elect a DC");
     if (event.kind == EventKind::kRest) JudgeEnd({event.at}, event.As<ev::Rest>().rest);
     if (event.node != kNoNode) OnNodeEvent(event, nodes_.at(static_cast<size_t>(event.node)));
   }
@@ -66,16 +66,17 @@ class ResourceJudge : public EventJudge {
       const Outages outages = states_.Of(resource.id).OutagesIn(trace_.formed(), now);
       const bool stays_away = outages.lasts && is_at_rest_;
       if (outages.longest <= *resource.longest_outage && !stays_away) continue;
-      verdicts_.Find({now}, "resource.outage/" + WordForId(resource.id),
-                     fmt::format("{} is down {}; the plan allows {}", resource.id,
-                                 stays_away ? "to the end" : "for " + FormatTenths(outages.longest),
-                                 FormatTenths(*resource.longest_outage)));
+      verdicts_.Find(
+          {now}, "resource.outage/" + WordForId(resource.id),
+          fmt::format("{} is down {}; the plan allows {}", resource.id,
+                      stays_away ? "until the end" : "for " + FormatTenths(outages.longest),
+                      FormatTenths(*resource.longest_outage)));
     }
   }
 
  private:
   void GiveUp(const std::string& why) {
-    std::string details = errors_.empty() ? "" : "the nodes have logged:\n";
+    std::string details = errors_.empty() ? "" : "the nodes logged:\n";
     for (const std::string& line : errors_) details += "  " + line + "\n";
     verdicts_.GiveUp({why, details});
   }
@@ -99,8 +100,7 @@ class ResourceJudge : public EventJudge {
     if (++starts_[{event.node, id, told != nullptr ? told->instance : 0}] <
         (formed ? kMostAtEnd : kMostAtFirst))
       return;
-    GiveUp("pacemaker never becomes idle, because it starts or promotes " + id +
-           " again and again");
+    GiveUp("pacemaker never becomes idle, because it starts or promotes " + id + " repeatedly");
   }
 
   void OnNodeEvent(const ClusterEvent& event, NodeView& node) {
@@ -173,7 +173,7 @@ class ResourceJudge : public EventJudge {
         verdicts_.Find({event.at},
                        IfRejoined(count - on_rejoined <= most,
                                   promoted ? "resource.once/promoted" : "resource.once/running"),
-                       fmt::format("{} {} on {} at once, but {} allowed", id,
+                       fmt::format("{} {} on {} at the same time, but only {} allowed", id,
                                    promoted ? "is promoted" : "runs", trace_.NamesOf(nodes),
                                    most == 1 ? "one node is" : fmt::format("{} are", most)),
                        nodes);
@@ -203,7 +203,7 @@ class ResourceJudge : public EventJudge {
 
   void LeaveOutPlacement(TimeAndNode at, const std::string& why,
                          NotJudgedReason omission = NotJudgedReason::kAsked) {
-    verdicts_.LeaveOut(at, omission, "resource.*,fencing.*", "where the resources are", why);
+    verdicts_.LeaveOut(at, omission, "resource.*,fencing.*", "resource placement", why);
   }
 
   // The plan's resources, including those that commands have enabled or added.
@@ -223,7 +223,7 @@ class ResourceJudge : public EventJudge {
       const auto has_place = [](const PlannedResource& one) {
         return one.runs_on || one.promoted_on;
       };
-      return LeaveOutPlacement(at, "a node is reset again and again",
+      return LeaveOutPlacement(at, "a node is reset repeatedly",
                                std::ranges::any_of(plan_.resources, has_place)
                                    ? NotJudgedReason::kAsked
                                    : NotJudgedReason::kPartial);
@@ -240,9 +240,9 @@ class ResourceJudge : public EventJudge {
     if (!is_unstable_ && !fencing_fails && Answer().NeedsFencing())
       JudgeLastingSplit(at.at, "pacemaker");
     if (is_unstable_)
-      verdicts_.Remark(at, "the membership does not settle, so pacemaker can hardly act");
+      verdicts_.Remark(at, "the membership does not settle, so pacemaker cannot make progress");
     if (const NodeSet nodes = cluster_.With(&ObservedNode::shuts_down); nodes != 0)
-      verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(nodes) + " has not ended");
+      verdicts_.Remark(at, "the shutdown of " + trace_.NamesOf(nodes) + " did not finish");
     // Even a run without a failed operation needs the list of failures, because the status in the
     // user's CIB may already ban a resource.
     if (lacks_failures_ && !is_unstable_)
@@ -264,7 +264,7 @@ class ResourceJudge : public EventJudge {
       const bool runs = state.now().serving != 0;
       if (const NodeSet stuck = NodesWithFailedStop(resource.id, state); runs && stuck != 0) {
         verdicts_.Remark(at, resource.id + " is stuck on " + trace_.NamesOf(stuck) +
-                                 ", where its stop has failed");
+                                 ", where it failed to stop");
       }
       if (runs && (!resource.is_promotable || state.now().promoted != 0)) continue;
       const auto reason = ReasonOfAbsence(resource, state, fencing_fails);
@@ -290,7 +290,7 @@ class ResourceJudge : public EventJudge {
     if (!states_.all().empty() || missing.empty()) return;
     const std::string why = Answer().WhyAllStopped();
     const auto& [reason, ids] = *missing.begin();
-    GiveUp("pacemaker has started no resource" +
+    GiveUp("pacemaker did not start any resource" +
            (!why.empty() ? ", since " + why : "; " + ids[0] + " runs nowhere" + reason.second));
   }
 
@@ -339,7 +339,7 @@ class ResourceJudge : public EventJudge {
       return set == 0 ? "nowhere" : "on " + trace_.NamesOf(set);
     };
     verdicts_.Find(at, "resource.place/" + WordForId(id),
-                   fmt::format("{} {} {} in the end; the plan expects it {}", id, verb,
+                   fmt::format("{} {} {} at the end; the plan expects it {}", id, verb,
                                place(nodes), place(*wanted)),
                    nodes | *wanted);
   }
@@ -352,7 +352,8 @@ class ResourceJudge : public EventJudge {
       return {"", ": " + why};
     for (const auto& [key, instance] : state.instances) {
       if (instance.has_crashed && !At(key.first).noticed.contains(resource.id))
-        return {"unnoticed", ": no monitor has noticed the failure on " + trace_.NameOf(key.first)};
+        return {"unnoticed",
+                ": no monitor operation detected its failure on " + trace_.NameOf(key.first)};
     }
     // An unstable cluster may have had no DC, so this reason needs no answer of the scheduler.
     if (is_unstable_ && resource.is_enabled && state.placements.size() > 1)
@@ -365,7 +366,7 @@ class ResourceJudge : public EventJudge {
           cluster_[i].lacks_storage) {
         continue;
       }
-      const std::string though = ", though it could on " + trace_.NamesOf(members);
+      const std::string though = ", although it could run on " + trace_.NamesOf(members);
       if (fencing_fails) return {"fencing", though + ": fencing fails"};
       if (Has(quorate_, i) && !expired_stop.empty()) break;
       if (Has(quorate_, i))
@@ -379,14 +380,14 @@ class ResourceJudge : public EventJudge {
       return {"", ": pacemaker does not run on " + trace_.NamesOf(quorate_)};
     if (const NodeSet stuck = NodesWithFailedStop(resource.id, state); stuck != 0) {
       return {"failed-stop",
-              ": its stop has failed on " + trace_.NamesOf(stuck) +
+              ": it failed to stop on " + trace_.NamesOf(stuck) +
                   (resource.forgets_failures
-                       ? ", and after its failure-timeout pacemaker tries again only at its next "
-                         "check of the cluster"
+                       ? ", and after the failure-timeout pacemaker retries only at the next "
+                         "cluster recheck"
                        : ", and pacemaker blocks it until that node is fenced or cleaned up")};
     }
     if (!expired_stop.empty() && Answer().Starts(resource.id))
-      return {"", ": pacemaker plans its start only when it tries again to stop " + expired_stop};
+      return {"", ": pacemaker will not start it until it retries stopping " + expired_stop};
     if (resource.is_enabled && !states_.all().contains(resource.id) && Answer().LacksFenceDevice())
       return {"no-fence-device", ": fencing is enabled, and the CIB has no fence device"};
     const bool is_remembered =
@@ -398,8 +399,8 @@ class ResourceJudge : public EventJudge {
       if (Has(quorate_, i) && At(i).failed_starts.contains(resource.id) && is_sound("start") &&
           is_sound("promote") && state.instances.empty() &&
           !Answer().Excludes(resource.id, trace_.NameOf(i))) {
-        return {"failed-start", ": its start has failed on " + trace_.NameOf(i) +
-                                    ", and pacemaker does not try again without a cleanup"};
+        return {"failed-start", ": it failed to start on " + trace_.NameOf(i) +
+                                    ", and pacemaker does not retry without a cleanup"};
       }
     }
     return {"", ": " + Answer().WhyStopped(resource.id, state.now().serving != 0)};

@@ -165,7 +165,7 @@ TEST(ResourceJudge, SaysWhatAFenceLoopLeavesUnjudged) {
   ClusterWithVip loop(2);
   loop.AtRest("", Rest::kResetLoop);
   EXPECT_EQ(loop.ResultOf("resource.nowhere"),
-            "not judged after 90.0 s: a node is reset again and again");
+            "not judged after 90.0 s: a node is reset repeatedly");
 }
 
 TEST(Pacemaker, IsNotBlamedForAPanic) {

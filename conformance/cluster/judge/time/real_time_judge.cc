@@ -37,21 +37,23 @@ class RealTimeJudge : public EventJudge {
     const auto* const runs = event.If<ev::Runs>();
     if ((runs != nullptr && runs->source != Source::kService) ||
         (event.kind == EventKind::kStep && StepOf(event).verb == Verb::kRun)) {
-      verdicts_.Doubt("daemon.exit", "in real time, a command may have ended it unseen");
+      verdicts_.Doubt(
+          "daemon.exit",
+          "in real time, a command may have terminated corosync without cmapsim noticing");
       verdicts_.Suspend(event.at, "program.crash",
-                        "in real time only the status of a command is seen", "program.crash");
+                        "in real time cmapsim sees only a command's exit status", "program.crash");
     }
     // The message is always in English, because commands run with LC_ALL=C.
     if (const auto* const output = event.If<ev::Output>();
         output != nullptr && output->line.find("Read-only file system") != std::string::npos) {
       verdicts_.Doubt("command.expected,program.exit",
-                      "a command has written to a directory that is read-only on a real node");
+                      "a command tried to write to a directory that is read-only on a real node");
     }
   }
 
  private:
   void OnDelay(Nanos duration) {
-    const std::string why = fmt::format("the machine is busy, and has delayed a process by {} ms",
+    const std::string why = fmt::format("the machine is busy, which delayed a process by {} ms",
                                         duration / kMillisecond);
     verdicts_.Doubt(kOfTime, why);
     if (duration < case_.rules.timing.token / 5) return;

@@ -72,11 +72,11 @@ class TimeJudge : public EventJudge {
                         "the links are neither good nor cleanly partitioned");
     if (!has_judged_failover_)
       verdicts_.Suspend(0, "links.failover",
-                        "no link was cut in a stable cluster that has long had another one, and "
-                        "whose timeouts promise a failover");
+                        "no link was cut while the cluster was stable, had a healthy spare link, "
+                        "and had timeouts that guarantee a failover");
     if (first_loss_ && !has_timed_loss_)
       verdicts_.Suspend(*first_loss_, "members.prompt",
-                        "no `kill`, `stop` or partition came alone in a stable cluster");
+                        "no `kill`, `stop` or partition occurred by itself in a stable cluster");
   }
 
  private:
@@ -135,7 +135,7 @@ class TimeJudge : public EventJudge {
     if (!conditions_.are_known())
       verdicts_.Suspend(
           now_, kTimeClauses,
-          "with these nodes, settings or jitter, timeouts alone do not decide the timing");
+          "with these nodes, settings or jitter, the timing cannot be predicted from the timeouts");
     bad_since_ = conditions_.are_good() ? std::nullopt : std::optional(bad_since_.value_or(now_));
   }
 
@@ -201,8 +201,9 @@ class TimeJudge : public EventJudge {
   void ReportFailoverFinding(TimeAndNode at, const std::string& what) {
     verdicts_.Find(
         at, "links.failover",
-        fmt::format("{} {} after a link is cut, though another one to each member is whole", what,
-                    FormatTenths(now_ - cut_.at)));
+        fmt::format(
+            "{} {} after a link is cut, although it has another healthy link to each member", what,
+            FormatTenths(now_ - cut_.at)));
   }
 
   void ExpectMembershipChange(Notice::Kind kind) {
@@ -299,10 +300,11 @@ class TimeJudge : public EventJudge {
       // A known defect: corosync counts the nodes for `token_coefficient` by their link 0.
       const uint32_t links = LinksOfNode(cluster_.SettingsOf(event.node), event.node);
       const bool lacks_link_0 = links != 0 && links % 2 == 0 && std::popcount(plan_.members()) > 2;
-      verdicts_.Find(event, lacks_link_0 ? "members.stable/no-link-0" : "members.stable/hasty",
-                     fmt::format("gives up {} after {}, before `token` and `consensus` are over",
-                                 trace_.NamesOf(notice_->lost & MembersOf(event.node)),
-                                 FormatTenths(undisturbed())));
+      verdicts_.Find(
+          event, lacks_link_0 ? "members.stable/no-link-0" : "members.stable/hasty",
+          fmt::format("declares {} dead after {}, before `token` and `consensus` have expired",
+                      trace_.NamesOf(notice_->lost & MembersOf(event.node)),
+                      FormatTenths(undisturbed())));
     }
     has_timed_loss_ |= notice_ && Has(notice_->owing, event.node);
     if (notice_) notice_->owing &= ~Only(event.node);
@@ -362,10 +364,11 @@ class TimeJudge : public EventJudge {
     const NodeSet apart =
         running & plan_.Where([&](int i) { return (running & ~MembersOf(i)) != 0; });
     if (apart == 0) return;
-    verdicts_.Find({since + bound, std::countr_zero(apart)}, "members.prompt/merge",
-                   fmt::format("has agreed on no new membership {} after the partition has ended",
-                               FormatTenths(bound)),
-                   apart);
+    verdicts_.Find(
+        {since + bound, std::countr_zero(apart)}, "members.prompt/merge",
+        fmt::format("has not agreed on a new membership {} after the partition was healed",
+                    FormatTenths(bound)),
+        apart);
   }
 
   void JudgeExpectedMembershipChange() {
@@ -382,19 +385,19 @@ class TimeJudge : public EventJudge {
                                   ? "members.prompt/listed-twice"
                                   : "members.prompt/death";
     verdicts_.Find({*notice.since + bound, node}, is_leave ? "members.prompt/leave" : death,
-                   fmt::format("has no new membership {} after it has lost {}{}",
-                               FormatTenths(bound), trace_.NamesOf(notice.lost & MembersOf(node)),
-                               is_leave ? ", which has left cleanly" : ""),
+                   fmt::format("has no new membership {} after losing {}{}", FormatTenths(bound),
+                               trace_.NamesOf(notice.lost & MembersOf(node)),
+                               is_leave ? ", which shut down cleanly" : ""),
                    notice.owing);
   }
 
   [[nodiscard]] std::string SentenceOfStall(Nanos since, const ObservedNode& node) const {
-    return fmt::format("has called itself quorate for {} without a working membership",
+    return fmt::format("has reported quorum for {} without a working membership",
                        FormatTenths(now_ - std::max(since, node.held_until)));
   }
   [[nodiscard]] std::string SentenceOfRings(const TimedNode& node) const {
-    return fmt::format("has had {} memberships in {}, in which no node or link has changed",
-                       node.rings, FormatTenths(undisturbed()));
+    return fmt::format("formed {} memberships in {}, although no node or link changed", node.rings,
+                       FormatTenths(undisturbed()));
   }
 
   // A long stall that is no finding becomes a remark: on bad links corosync promises nothing, but

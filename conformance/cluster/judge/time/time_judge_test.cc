@@ -161,7 +161,7 @@ TEST(TimeJudge, TellsMembershipsWithoutEnd) {
   EXPECT_EQ(restless("heal: all").Ids("members."), "members.stable/endless");
   EXPECT_EQ(restless("cut: a, and: b").Ids("members."), "");
   EXPECT_EQ(Remarks(restless("cut: a, and: b"), 41),
-            "has had 40 memberships in 40.0 s, in which no node or link has changed");
+            "formed 40 memberships in 40.0 s, although no node or link changed");
 }
 
 TEST(TimeJudge, TellsAQuorumWithoutAWorkingMembership) {
@@ -172,7 +172,7 @@ TEST(TimeJudge, TellsAQuorumWithoutAWorkingMembership) {
   EXPECT_EQ(stalled("heal: all").Ids("quorum.", 40), "quorum.stale");
   EXPECT_EQ(stalled("cut: a, from: b").Ids("quorum.", 40), "");
   EXPECT_EQ(Remarks(stalled("cut: a, from: b").Ring(40, "a", false), 50),
-            "has called itself quorate for 38.0 s without a working membership");
+            "has reported quorum for 38.0 s without a working membership");
 }
 
 TEST(TimeJudge, WaitsUntilKnetUsesALinkAgain) {

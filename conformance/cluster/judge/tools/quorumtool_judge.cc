@@ -25,7 +25,7 @@ class QuorumtoolJudge : public EventJudge {
                    is_quorate ? "0" : "2");
     ExpectField("Quorate", is_quorate ? "Yes" : "No");
     ExpectField("Nodes", std::popcount(members));
-    output_.Expect("the flag for quorum",
+    output_.Expect("the quorum flag",
                    IsListed("Quorate", SplitAt(output_.After("Flags: "), ' ')) ? "Quorate" : "",
                    is_quorate ? "Quorate" : "");
     const int nodes = std::popcount(plan_.members());
@@ -58,7 +58,7 @@ class QuorumtoolJudge : public EventJudge {
 
  private:
   static std::string_view StateOf(bool is_member, bool is_local) {
-    return is_local ? "local" : is_member ? "member" : "no member";
+    return is_local ? "local" : is_member ? "member" : "not a member";
   }
   void ExpectField(const std::string& name, const auto& value) {
     output_.Expect("`" + name + "`", output_.After(name + ": "), fmt::format("{}", value));

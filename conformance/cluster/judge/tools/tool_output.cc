@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-constexpr char kNotCalm[] = "the membership or the quorum has changed meanwhile";
+constexpr char kNotCalm[] = "the membership or quorum changed while it ran";
 
 }  // namespace
 
@@ -41,17 +41,17 @@ bool ToolOutput::TakeEvent(const ClusterEvent& event) {
   if (runs_ || verdicts_.problem()) return false;
   if (!is_calm_) LeaveOut(kNotCalm);
   if (!lost_key_.empty())
-    LeaveOut("a refused reload has deleted " + lost_key_, NotJudgedReason::kAsked);
+    LeaveOut("a refused reload deleted " + lost_key_, NotJudgedReason::kAsked);
   return is_calm_ && lost_key_.empty();
 }
 
 void ToolOutput::Finish(Nanos now, bool is_wanted) {
   if (is_wanted && !has_begun_) {
     at_ = {now};
-    LeaveOut("no daemon is at rest in the end", NotJudgedReason::kAsked);
+    LeaveOut("no daemon was stable at the end", NotJudgedReason::kAsked);
   }
   if (!runs_) return;
-  is_calm_ ? verdicts_.Find(at_, id_, name_ + " does not end", 0, lines_) : LeaveOut(kNotCalm);
+  is_calm_ ? verdicts_.Find(at_, id_, name_ + " does not finish", 0, lines_) : LeaveOut(kNotCalm);
 }
 
 void ToolOutput::LeaveOut(const std::string& why, NotJudgedReason reason) {
@@ -61,8 +61,8 @@ void ToolOutput::LeaveOut(const std::string& why, NotJudgedReason reason) {
 void ToolOutput::Expect(const std::string& what, std::string_view shown, std::string_view wanted) {
   if (shown == wanted) return;
   verdicts_.Find(at_, id_,
-                 fmt::format(R"({} has "{}" as {}; expected "{}")", name_, shown, what, wanted), 0,
-                 lines_);
+                 fmt::format(R"({} shows "{}" as {}; expected "{}")", name_, shown, what, wanted),
+                 0, lines_);
 }
 
 std::string_view ToolOutput::After(std::string_view begin) const {

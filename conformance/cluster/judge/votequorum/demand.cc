@@ -28,7 +28,7 @@ std::optional<RequiredQuorum> DemandOnTie(const Voting& voting, const Membership
   const std::optional<int> breaker = voting.TieBreakerOf(standing.before);
   if (!breaker) return std::nullopt;
   if (!Has(standing.members, *breaker)) {
-    return RequiredQuorum{false, "tie_loser", "it has no majority, and lacks the tie breaker"};
+    return RequiredQuorum{false, "tie_loser", "it has neither a majority nor the tie breaker"};
   }
   // With `lowest` and `highest`, votequorum(5) does not say who replaces a missing tie breaker.
   const bool is_list = !voting.features.tie_breaker_node.ends_with("est");
@@ -49,7 +49,7 @@ std::optional<RequiredQuorum> DemandOn(const Voting& voting, const MembershipFac
       voting.VotesOf(standing.members) + (standing.has_device == true ? features.device_votes : 0);
   if (voting.waits_for_all() && standing.is_fresh) {
     return RequiredQuorum{false, "wait_for_all",
-                          "none of these nodes has seen all since its start"};
+                          "none of these nodes has seen the whole cluster since it started"};
   }
   // After a loss of quorum, demand nothing: votequorum(5) defines wait_for_all only for the first.
   const bool may_wait = voting.waits_for_all() && votes < standing.most && !standing.was_quorate;

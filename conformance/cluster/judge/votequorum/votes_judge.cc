@@ -22,7 +22,8 @@ class VotesJudge : public EventJudge {
     if (verdicts_.IsSuspended(kClause)) return;
     // votequorum(5) does not say how a tie breaker or a device follows a change of the nodelist.
     if (unlisted_ != 0 && (voting_->features.tie_breaker || voting_->features.device)) {
-      return Suspend(event, "the nodelist changes with a tie breaker or a device");
+      return Suspend(event,
+                     "the nodelist changed in a cluster with a tie breaker or a quorum device");
     }
     // Stop judging, because nodes with different settings now adopt each other's expected votes.
     if (differs_since_ && event.kind == EventKind::kPhase)
@@ -44,7 +45,7 @@ class VotesJudge : public EventJudge {
   void SuspendIfVotingDiffers() {
     if (differs_since_) Suspend({*differs_since_}, kDiffer);
     if (model_ && model_->awaits_reload())
-      Suspend({changed_at_}, "a daemon has missed the last reload");
+      Suspend({changed_at_}, "a daemon missed the last reload");
   }
 
   [[nodiscard]] std::optional<Voting> VotingOf(int node) const {
@@ -131,7 +132,8 @@ class VotesJudge : public EventJudge {
 
   void OnLog(const ClusterEvent& event, const ev::Says& says) {
     if (ClosesConnections(says)) model_->Leave(event.node);
-    if (says.meaning == LogMeaning::kRefusesReload) Suspend(event, "a daemon refuses its file");
+    if (says.meaning == LogMeaning::kRefusesReload)
+      Suspend(event, "a daemon rejected its configuration file");
     if (says.meaning != LogMeaning::kReloads) return;
     unread_ &= ~Only(event.node);
     model_->MarkReloaded(event.node);
@@ -149,7 +151,7 @@ class VotesJudge : public EventJudge {
 
   static constexpr char kClause[] = "quorum.votes";
   static constexpr char kUncovered[] = "votequorum(5) does not cover this corosync.conf";
-  static constexpr char kDiffer[] = "the nodes have different settings of votequorum";
+  static constexpr char kDiffer[] = "the nodes have different votequorum settings";
 
   const int nodes_ = std::popcount(plan_.members());
   NodeSet unlisted_ = plan_.unlisted();

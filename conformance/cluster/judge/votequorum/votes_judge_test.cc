@@ -150,7 +150,7 @@ TEST(VotesJudge, SaysThatADaemonHasMissedAReload) {
                 .Step(1, "reload: {quorum.expected_votes: 5}")
                 .Event(1, "ab", ev::Log{"Config reload requested by node 1"})
                 .ResultOf("quorum.votes"),
-            "not judged after 1.0 s: a daemon has missed the last reload");
+            "not judged after 1.0 s: a daemon missed the last reload");
 }
 
 TEST(VotesJudge, FollowsTheNodelist) {

@@ -141,7 +141,7 @@ class FenceAgent {
     }
     if (fails) return "the device reports an error";
     const bool looks_at_disks = given_["method"] == "sbd" && action == "monitor";
-    return looks_at_disks && RunSbd({"list"}) != 0 ? "a disk of sbd cannot be read" : "";
+    return looks_at_disks && RunSbd({"list"}) != 0 ? "an sbd disk cannot be read" : "";
   }
 
   int FenceTarget() {
@@ -154,7 +154,7 @@ class FenceAgent {
     if (method == "storage") {
       // As with SCSI reservations, a node that has lost the storage cannot fence another one.
       if (!switches_on && StatusOfNode(Backend().OwnNode()).lacks_storage)
-        return FailToFence("its own key is gone");
+        return FailToFence("the fencing node's own reservation key was removed");
       StatusOfNode(target_).lacks_storage = !switches_on;
       RecordFencing(switches_on ? FenceEffect::kStorageOn : FenceEffect::kStorageOff,
                     given_["resource"]);
@@ -203,7 +203,7 @@ class FenceAgent {
              TheNetwork().nodes[static_cast<size_t>(target_)].off;
     };
     for (; !dumps(); Sleep(kSecond)) {
-      if (WorldTime() >= end) return FailToFence("the node writes no dump");
+      if (WorldTime() >= end) return FailToFence("the node did not start a crash dump");
     }
     RecordFencing(FenceEffect::kNothing, given_["resource"]);
     return 0;
