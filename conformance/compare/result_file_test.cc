@@ -143,7 +143,7 @@ TEST(ReadResults, SaysWhatIsWrongAndWhere) {
       ErrorOf(Replaced("\"seed\": 3,", "")).starts_with("old.json: target 1: seed is missing"));
   EXPECT_TRUE(ErrorOf(Replaced("\"cases\": 3", "\"cases\": \"3\""))
                   .starts_with("old.json: target 1.results[1].cases: expected a number"));
-  EXPECT_TRUE(ErrorOf(Replaced("\"fail\"", "\"fails\"")).find("fails is no verdict") !=
+  EXPECT_TRUE(ErrorOf(Replaced("\"fail\"", "\"fails\"")).find("fails is not a valid verdict") !=
               std::string::npos);
   EXPECT_TRUE(ErrorOf("").starts_with("old.json:1: invalid JSON"));
 }

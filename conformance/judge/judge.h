@@ -14,6 +14,21 @@
 // the trace (concurrent/judge_history.h). Where it cannot do that either, it looks only for a
 // crash, which is never correct.
 //
+// The pages do not specify the handle after a failed cmap_initialize, so any value is accepted.
+// The rest of a case is not judged if the library accepts an invalid handle after a failed
+// cmap_initialize_map, because corosync leaves that connection open. With several tasks, a trace
+// does not record which one a fault affected, so it may have affected any call in progress.
+//
+// Where a change may or may not have been applied, up to 128 combinations are tried. Not judged:
+// - results after a cmap_get whose value_len is not the size of its buffer;
+// - events of the statistics map, and the clearing of its counters, after any fault but a signal;
+// - later calls, if the service closes a connection on which a request has already timed out;
+// - leaks, after a fault in close, munmap, shutdown or any part of cmap_finalize.
+//
+// Over shared memory, a failed send can block libqb's server until that client sends again. So
+// with a real service, only EAGAIN is injected into send, and threads that wait for the blocked
+// server are not reported.
+//
 // The id of `situation` (situations.inc) and `outcome` never change, because expectations name
 // them. Details of one case go into `detail`.
 #pragma once

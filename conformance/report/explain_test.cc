@@ -38,7 +38,7 @@ TEST(ExplainTest, AnErrorOfDispatchSaysWhyAModeCannotReturnIt) {
   ExpectContainsAll(
       ExplanationOfClause("cmap_dispatch.errors.CS_ERR_TRY_AGAIN"),
       {"\n  ONE: impossible\n    The call must block until",
-       "\n  ALL: impossible\n    The call is done when",
+       "\n  ALL: impossible\n    The call is complete when",
        "\n  BLOCKING: impossible\n    The call must block while", "\n  ONE_NONBLOCKING: possible"});
 }
 
@@ -49,7 +49,7 @@ TEST(ExplainTest, AClauseThatNothingTestsSaysSo) {
 
 TEST(ExplainTest, AClauseJudgedAsOthersNamesThemAndTheirProperties) {
   const std::string text = ExplanationOfClause("cmap_dispatch.values");
-  ExpectContainsAll(text, {"\ntested through: cmap_dispatch.one\n  One or more callbacks run, ",
+  ExpectContainsAll(text, {"\ntested through: cmap_dispatch.one\n  The call runs at least one ",
                            "dispatch/one/deleted: ONE after a tracker was deleted\n",
                            "\ntested through: cmap_dispatch.one_nonblocking\n"});
   EXPECT_EQ(text.find("no property"), std::string::npos) << text;
@@ -62,7 +62,7 @@ TEST(ExplainTest, ADeclaredFunctionIsJudgedByItsCalls) {
 
 TEST(ExplainTest, AClauseThatNoRunCanShowSaysWhy) {
   ExpectContainsAll(ExplanationOfClause("cmap_set.header"),
-                    {"\nnot tested:\n  A compiler sees whether a header declares it"});
+                    {"\nnot tested:\n  Whether a header declares a function is"});
 }
 
 TEST(ExplainTest, AnErrorCodeNamesThePlansThatShowIt) {
@@ -82,8 +82,8 @@ TEST(ExplainTest, AnErrorCodeWithoutAPlanSaysWhy) {
 TEST(ExplainTest, AGlobAndAPageListTheirClauses) {
   EXPECT_EQ(ListClauses("cmap_dispatch.on?"),
             "cmap_dispatch.one, must\n"
-            "  One or more callbacks run, then the call succeeds. While there is none to run, it "
-            "waits.\n");
+            "  The call runs at least one callback and then succeeds. If none is pending, it "
+            "waits for one.\n");
   ExpectContainsAll(ListClauses("cmap_fd_get"),
                     {"cmap_fd_get.name, should\n", "cmap_fd_get.errors.CS_ERR_ACCESS, must\n"});
   EXPECT_EQ(ListClauses("cmap_fd_gett"), "");

@@ -75,7 +75,7 @@ TEST(KnownFindingsFile, WithABadGlobIsRefusedWithItsPlace) {
   const auto known = LoadKnownFindings(
       "target: x\nknown:\n  - signature: 'crash: [f'\n    reason: r\n    evidence: e\n", "x.yaml");
   ASSERT_FALSE(known);
-  EXPECT_EQ(known.error().find("x.yaml:3:16: bad glob at column 8: no \"]\" closes"), 0U)
+  EXPECT_EQ(known.error().find("x.yaml:3:16: bad glob at column 8: missing \"]\""), 0U)
       << known.error();
 }
 

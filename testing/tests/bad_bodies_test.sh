@@ -48,7 +48,7 @@ says LocksInTwoOrders 'FAILED ' 'thread 0 waits in pthread_mutex_lock for a mute
   "bad_bodies.cc:$(line_of wants_second)" "bad_bodies.cc:$(line_of wants_first)"
 says CallsForEver 'FAILED ' '= livelock calls' "bad_bodies.cc:$(line_of 'poll(&event')"
 says RetriesForever 'FAILED ' '= limit trace' "bad_bodies.cc:$(line_of 'tries % 100')"
-says ComputesForEver 'FAILED ' '= hang' 'thread 0 runs' "bad_bodies.cc:$(line_of 'while (ever)')"
+says ComputesForEver 'FAILED ' '= hang' 'thread 0 is running' "bad_bodies.cc:$(line_of 'while (ever)')"
 says Jumps 'FAILED ' 'ended by longjmp'
 says JumpsLater 'FAILED ' 'ended by longjmp'
 says ThrowsLater 'FAILED ' 'threw an exception: thrown'

@@ -52,6 +52,6 @@ run 1 --plan=plan.yaml -- ./plain nameless
 says "$idle"
 run 0 --corosync --plan=plan.yaml -- corosync-cmapctl runtime.force runtime.blackbox.dump_state
 prints_just 'runtime.blackbox.dump_state (str) = no'
-says 'corosync refuses to remove the initial key totem.cluster_name: CS_ERR_ACCESS'
+says 'corosync refused to remove the initial key totem.cluster_name: CS_ERR_ACCESS'
 
 finish

@@ -249,5 +249,5 @@ fi
 
 test_case 'a stripped test program gets a note on gcov'
 build_unit --coverage && strip program
-expect 0 'is stripped, so gcov will not count' ./program
+expect 0 'is stripped, so gcov will not record' ./program
 finish

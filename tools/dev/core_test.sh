@@ -31,7 +31,7 @@ same_files 'the two programs differ' "$work/core" "$work/whole"
 ends 0 env -u TEST_TMPDIR "$tree/tools/check" "${check[@]}"
 prints "again: $tree/tools/run check "
 ends 2 tools/core_check check --cluster
-says 'use tools/check, or cmapsim'
+says 'use tools/check or the full cmapsim command'
 
 test_case 'all else builds the whole command, and says why'
 ends 0 "$tree/tools/check" "${check[@]}" --baseline "$work/core.json"
@@ -74,7 +74,7 @@ echo '{"id": {"testResult": {"label": "//t"}}, "testResult": {"status": "PASSED"
     {"name": "test.log", "uri": "file://$work/test.log"}]}}' >"\${BASH_REMATCH[1]}"
 END
 ends 0 "$tree/tools/test"
-prints 'Counted apart: 1 clause '
+prints 'Counted separately: 1 clause '
 prints 'SKIPPED 1 case: inconclusive: saw nothing'
 prints $'\nSKIPPED 1 case: no corosync found\n1 passed, 0 failed, 2 skipped'
 

@@ -29,7 +29,7 @@ expect 1 'stack-buffer-overflow' timeout 600 ./nodes -seed=1 -runs=200000
 
 CMAPSIM_FUZZ_ENGINE=afl cmapsim-cc -DWRONG -o nodes_afl "$root/fixtures/example_workspace/program/nodes.c" -lcmap
 mkdir seeds
-expect 0 'wrote a first input' env CMAPSIM_FUZZ_WRITE_SEED=seeds/first ./nodes_afl
+expect 0 'wrote a seed input' env CMAPSIM_FUZZ_WRITE_SEED=seeds/first ./nodes_afl
 export AFL_NO_UI=1 AFL_SKIP_CPUFREQ=1 AFL_NO_AFFINITY=1 AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1
 AFL_BENCH_UNTIL_CRASH=1 ends 0 afl-fuzz -s 1 -G 138 -t 5000 -V 600 -i seeds -o found -- ./nodes_afl @@
 expect 1 'stack-buffer-overflow' ./nodes_afl found/default/crashes/id*

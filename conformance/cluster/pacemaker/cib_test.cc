@@ -39,7 +39,7 @@ TEST(Cib, NamesTheLineOfWhatItRefuses) {
     EXPECT_EQ(ErrorOf(text).substr(0, begin.size()), begin);
   };
   begins(CibWith("<primitive secret>"), "c.xml:4: invalid CIB XML: not well-formed");
-  begins("primitive vip IPaddr2", "c.xml: is the text of `crm configure show`");
+  begins("primitive vip IPaddr2", "c.xml: is the output of `crm configure show`");
   std::string references;
   for (int i = 0; i < 200; ++i) references += "<nvpair id-ref='a'/>";
   begins(CibWith(Primitive("p", SetOf("meta", Pair("a", std::string(100'000, 'x')) + references))),

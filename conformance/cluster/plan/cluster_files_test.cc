@@ -69,7 +69,7 @@ TEST(ClusterFiles, AreFoundInUtf16) {
   constexpr ClusterFileKind kKind = ClusterFileKind::kConfiguration;
   EXPECT_EQ(ChosenText({{"a/corosync.conf", utf16}}, kKind), "totem");
   EXPECT_EQ(ChosenText({{"corosync.conf", utf16 + "x"}}, kKind),
-            "\"corosync.conf\" is UTF-16, and cannot be converted");
+            "\"corosync.conf\" is UTF-16 and cannot be converted");
 }
 
 TEST(ClusterFiles, GetANoteIfCorosyncCannotReadTheirEncoding) {

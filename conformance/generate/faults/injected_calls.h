@@ -4,6 +4,8 @@
 //
 // Locks, clocks and the calls that release something are left out: a right library need not expect
 // them to fail. For the same reason no call gets EBADF for a descriptor that the library holds.
+// Allocations and waits for a semaphore get only the errnos of their manual pages. Allocations by
+// the dynamic linker, such as for a thread-local variable, get none.
 #pragma once
 
 #include <cstdint>

@@ -3,6 +3,9 @@
 //   counters.NoteIteration(keys, /*connections_so_far=*/2, &newest);  // learns its name
 //   counters.OwnerOf(key)                                              // &newest
 //   counters.Read(key, /*number=*/7, use)                              // "at least 9"
+//
+// `dispatched` equals the number of callbacks. `requests` equals `responses`, and increases at
+// least once for each change. `invalid_request` and `overload` remain 0.
 #pragma once
 
 #include <cstdint>

@@ -7,6 +7,10 @@
 // Over shared memory there is space for 278 events, each of which is a byte on a socket, and for
 // 1 MiB (observed with 3.1.7). A socket takes events until its buffer is full, which comes first
 // unless the machine has raised net.core.wmem_max.
+//
+// The judge accepts queueing once 200 events are pending, or enough to fill a socket. With one
+// thread, a queued event must arrive before any later one. In a world without faults, it must
+// arrive within a second after the client has made room for it.
 #pragma once
 
 #include <algorithm>

@@ -7,6 +7,18 @@
 //
 // Versions have different defaults, so the model has none. It follows only keys that the plan has
 // read before, and marks the others as doubtful.
+//
+//   the client changes          the expected reaction
+//   a setting of totem          it and the settings derived from it appear in runtime.config.totem
+//   totem.config_version        runtime.services.cmap.0.tx and rx increase, and
+//                               runtime.members.1.config_version is updated within a second
+//   runtime.force_gather        stats.srp.gather_entered increases (real corosync only)
+//   uidgid.uid.N, uidgid.gid.N  that user or group can connect while it is 1 (real corosync only)
+//   a read-only key             CS_ERR_ACCESS, and the key is unchanged
+//   logging.*, runtime.blackbox.dump_state   the change is accepted; the log is not checked
+//
+// Keys under runtime. are not checked if the plan has faults, initial keys or delayed steps, stops
+// the service, or runs in real time. The daemon runs without a quorum provider.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,11 @@
 // Judges what a run leaves behind when every connection is finalized. cmap_finalize(3) closes the
 // connection, so nothing may be left. Only a trace of the host level shows what is left. It also
 // judges whether the memory of open connections grows.
+//
+// A failed allocation must not increase the number of leftover blocks. If memory grows early in a
+// long case, the case is extended to up to eight times its length, so that a cache of a few
+// thousand entries passes. In a world only the number of blocks is compared. The daemon's memory is
+// not checked.
 #include <fmt/format.h>
 
 #include <algorithm>

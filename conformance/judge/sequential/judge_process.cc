@@ -1,3 +1,11 @@
+// Judges undocumented.process.*, in enumerated and long cases without concurrent calls.
+//
+// A call must leave unchanged: signal handlers, the signal mask, the alarm, the flags of the
+// standard streams, the umask, the working directory, four resource limits, the environment, the
+// locale, and its thread's name, priority, scheduling policy and cancellation state. On the virtual
+// host it must not seed random(3). Loading the library must change neither the signal mask nor the
+// handler of a common signal. If a signal arrives during a wait, its handler must run within 5 s.
+
 #include <fmt/format.h>
 
 #include <algorithm>

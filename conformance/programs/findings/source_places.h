@@ -15,6 +15,8 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 // Returns the call stack at the injection of the cause's first fault. Null: it is not known.
 [[nodiscard]] const ProcessStack* WhereInjected(const ProgramCause& cause);
 // Returns the call stack at which the program crashes, loops or otherwise goes wrong, or null.
+// For a hang or wrong output, that is where it hangs or prints. If it omits something, such as a
+// line of output, it is usually the first library call after the fault.
 [[nodiscard]] const ProcessStack* WhereWrong(const ProgramCause& cause);
 // Returns the function and line of a stack: "print_key at client.c:19". Empty for null.
 [[nodiscard]] std::string TextOfPlace(const ProcessStack* place);

@@ -162,7 +162,7 @@ TEST(FuzzTarget, AWrongKeyIsNamedWithItsPlaceAndTheRightForm) {
   const std::pair<const char*, const char*> kCases[] = {
       {"app.b", "keys[1], 'app.b', has no =; expected NAME=VALUE, such as app.a=uint32:1"},
       {"app.b =uint8:1", "has an invalid key name; expected 3 to 255 letters"},
-      {"app.b=uint8:256", "has a value that does not fit its type; expected a whole number from 0"},
+      {"app.b=uint8:256", "has a value that is not valid for its type; expected an integer from 0"},
       {"app.b=1", "has a value that "},
       {"app.b=uint32!00", "has a value that corosync rejects"},
       {"app.a=uint8:1", "is a duplicate of keys[0]"},

@@ -173,7 +173,7 @@ says 'bad.yaml:3:10:'
 refuses sweep "$work/none.yaml"
 says 'none.yaml: No such file'
 refuses sweep --scenario=none
-says 'no scenario fits'
+says 'no scenario matches'
 refuses sweep --scenario='ONE/[one'
 says '--scenario=ONE/[one: bad glob at column 5:'
 for jobs in 0 -1 many; do refuses sweep "--jobs=$jobs"; done
@@ -211,7 +211,7 @@ in_order 'WRONG        cmap_set_uint64' 'call      get_uint64 connection=0 key=t
 test_case 'sweep'
 printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}]\nsteps: [{op: initialize}]\n' >"$work/broken.yaml"
 refuses sweep "$work/broken.yaml"
-says 'faults of its own'
+says 'already has faults'
 printf 'cmapsim: 1\nsteps:\n  - {op: sleep, duration: 1s}\n' >"$work/empty.yaml"
 call 2 sweep "$work/empty.yaml"
 says 'there is nothing to sweep'
@@ -281,11 +281,11 @@ prints 'libcmap, simulated, shm: conforms'
 # out.
 # shellcheck disable=SC2053  # $1 is a pattern
 ends_with() { [[ $(tail -n 1 "$work/out") == $1 ]] || fail "$last" "expected as the last line: $1" "$(tail -n 3 "$work/out")"; }
-ends_with 'conforms in what was asked: 1 of 1 clause judged, * left out (--clause=cmap_initialize.several --cases=200)'
+ends_with 'conforms in what was asked: 1 of 1 selected clause tested, * untested in total (--clause=cmap_initialize.several --cases=200)'
 call 0 check --service=sim --transport=shm --cases=5
-ends_with 'no difference in 5 cases; * clauses need more for evidence'
+ends_with 'no difference in 5 cases; * clauses need more evidence'
 [[ $out != *'was not run'* ]] || fail "$last" 'no daemon was named' "$out"
-prints 'libcmap, simulated, shm: without evidence: '
+prints 'libcmap, simulated, shm: too little evidence for '
 prints ' more (-v)'
 call 0 check --service=sim --transport=shm --cases=5 -v --corosync=/bin/false
 prints 'live: skipped: the daemon given by --corosync was not run'

@@ -49,12 +49,12 @@ ends_on 0 '^10 runs' fuzz --runs=10 --corpus=corpus -- true
 test_case 'a sweep of a plan that is twice as long has hardly more runs'
 runs_of() {
   { begin && steps "$1" 'op: set, key: t.a, value: uint32:&'; } >sets.yaml
-  ends_on 0 'repeated points left out.*: complete' sweep --transport=socket --documented-only sets.yaml
+  ends_on 0 'repeated points skipped.*: complete' sweep --transport=socket --documented-only sets.yaml
   runs=$(sed -n 's/.* faults, \([0-9]*\) runs.*/\1/p' out)
 }
 runs_of 110 && fewer=$runs && runs_of 220
 ((runs < fewer * 5 / 4)) || fail "$fewer runs for 110 steps, and $runs for 220"
-ends_on 2 'not complete: the time was over' sweep --for=1ns sets.yaml
+ends_on 2 'not complete: the time limit expired' sweep --for=1ns sets.yaml
 printf 'cmapsim: 1\nsteps: []\n' >empty.yaml
 ends_on 2 'the plan makes no call' sweep empty.yaml
 ends_on 2 '--unfair is only for sweeps of programs' sweep --unfair sets.yaml

@@ -49,7 +49,7 @@ opens 0 'no finding' fuzz --runs=20 --corpus=corpus --expect-output='^totem.vers
 test_case 'clusters: a plan with every field, its trace, the results of a search and their finding'
 cluster=$stored/cluster
 call 0 cluster "$cluster/plan.yaml"
-for line in 'beta | beta is up' 'app.size (u32) = 7' 'gamma not quorate: gamma' 'gamma corosync ends' \
+for line in 'beta | beta is up' 'app.size (u32) = 7' 'gamma not quorate: gamma' 'gamma corosync exits' \
   '* cut: arbiter, from: [alpha, beta], ring: 0' 'alpha | Quorate:'; do
   prints "$line"
 done
@@ -64,7 +64,7 @@ if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
   call 1 cluster "$cluster/finding.yaml"
   prints '! group.leave:'
   again=(check --cluster --cases=1 --shrink-runs=0 --clause=group.leave)
-  opens 0 'nothing new found in 1 run, beside 1 known defect; *' "${again[@]}"
+  opens 0 'nothing new found in 1 run; 1 known defect occurred; *' "${again[@]}"
   call 0 "${again[@]}" --baseline="$cluster/result.json"
   says '0 newly failing, '
 else

@@ -35,13 +35,13 @@ for encoding in UTF-8 UTF-16LE UTF-16BE; do
 done
 
 refused() { plan "$1" && matches 2 "p:$2" replay p; }
-refused 'added_keys:\n- {key: t.a, value: uint8:1}\n- {key: t.a, value: uint8:2}' '4:3: the key "t.a" stands here and in line 3'
+refused 'added_keys:\n- {key: t.a, value: uint8:1}\n- {key: t.a, value: uint8:2}' '4:3: duplicate key "t.a", first defined on line 3'
 refused 'steps:\n- {op: get, key: K\xf6ln}' '3:18: *xf6, which is not valid UTF-8; save the file as UTF-8'
 refused 'steps:\n- {op: get, key: “t.a”}' '3:18: curly quote'
 refused 'steps:\n- {op: get, key: t.a\xc2\xa0}' '3:18: a no-break space*after this string'
 refused 'seed:\xc2\xa07\nsteps: []' '2:6: a no-break space'
 refused 'steps:\n\t- {op: initialize}' '3:1: tab in the indentation'
-refused 'steps:\n- op: get\n  key:\n  buffer: 4' '4:3: there is nothing after the field "key"'
+refused 'steps:\n- op: get\n  key:\n  buffer: 4' '4:3: the field "key" has no value'
 refused 'steps:\n- {op:get, key: a}' '3:4: *expected "op: get"'
 refused 'steps:\n- {op: GET, key: a}' '3:8: *did you mean "get"?'
 refused 'steps:\n- {op: sleep, duration: 3000}' '3:25: "3000" has no unit*3000ms'
@@ -70,9 +70,9 @@ expectations 'version: v1.6.0' "$entry\n  mended: 1.5.0"
 matches 1 'fixed in 1.5.0' check --service=sim --transport=shm --cases=60 --shrink-seconds=0 --clause=cmap_dispatch.one --expectations=e
 for versions in 3.0.0-3.1.10 3.0.0–3.1.10 "'>=3.0.0'" '3.1.*' 3.1.x all '3.0.0 to 3.1.10' 3.1.7+ 3,1,7 3.0.0...3.1.10; do
   expectations '' "versions: $versions\n  $entry"
-  matches 2 'e:6:13: *names no versions*3.0.0..3.1.10' "${shrink[@]}"
+  matches 2 'e:6:13: *not a valid version or range*3.0.0..3.1.10' "${shrink[@]}"
 done
-expectations 'version: latest' "$entry" && matches 2 'e:2:10: "latest" is not one version' "${shrink[@]}"
+expectations 'version: latest' "$entry" && matches 2 'e:2:10: "latest" is not a single version' "${shrink[@]}"
 expectations '' "${entry//\"/}" && matches 2 'e:6:11: a comma splits an outcome' "${shrink[@]}"
 expectations '' "${entry/reason/raeson}" && matches 2 'e:7:3: unknown field "raeson"; did you mean "reason"?' "${shrink[@]}"
 printf 'output:\n- ok\n- "(a"\n' >e && matches 2 'e:3:3: "(a": *regular expression' sweep --expectations=e -- true
@@ -87,8 +87,8 @@ if [[ -x $TEST_SRCDIR/system/sbin/corosync ]]; then
     for command in 'run --corosync --config=c.conf -- true' 'cluster c.yaml'; do
       # shellcheck disable=SC2086 # its words
       call 0 $command
-      (($(grep -c 'c.conf: corosync itself would refuse' <<<"$err") == $1)) || fail "$last" "expected $1" "$err"
-      (($1 == 0)) || [[ $err != *'as it is,'* ]] || fail "$last" "$err"
+      (($(grep -c 'c.conf: corosync itself would reject' <<<"$err") == $1)) || fail "$last" "expected $1" "$err"
+      (($1 == 0)) || [[ $err != *'used unchanged,'* ]] || fail "$last" "$err"
     done
   }
   printf %b "$conf" | sed 's/$/\r/' >c.conf && has_notes 0

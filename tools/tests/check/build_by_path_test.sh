@@ -48,7 +48,7 @@ done
 small=(check --service=sim --cases=50 --shrink-seconds=0)
 for directory in shared own; do
   call 0 "${small[@]}" --library="$work/$directory/libcmap.so.4"
-  ! grep -q 'not in the table' "$work/err" || fail "$last" "$(<"$work/err")"
+  ! grep -q 'is not an interposed call' "$work/err" || fail "$last" "$(<"$work/err")"
 done
 test_case 'a file name without a directory means the current directory'
 (cd "$work/own" && "$cmapsim" "${small[@]}" --transport=shm --clause='cmap_initialize.*' --library=libcmap.so.4 >/dev/null 2>&1) ||
@@ -76,7 +76,7 @@ for directory in shared own; do
   call 0 "${live[@]}" --library="$work/$directory/libcmap.so.4" --corosync="$work/daemon/sbin/corosync" \
     --corosync-library-dir="$work/daemon" --format=json
   grep -q '"version": "3\.' "$work/out" || fail "$last" 'the version is not that which the daemon says'
-  [[ $err != *'expected the directory of'* ]] || fail "$last" 'the directory has its libqb' "$err"
+  [[ $err != *'expected the directory that contains'* ]] || fail "$last" 'the directory has its libqb' "$err"
 done
 call 0 replay --service=corosync --corosync-library-dir="$work/daemon/sbin" "$plans/scenarios/whole.yaml"
 says 'there is no library in '

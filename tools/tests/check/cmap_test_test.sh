@@ -21,7 +21,7 @@ prints 'nothing was judged'
 suite 2 no.such.test
 GTEST_TOTAL_SHARDS=2 GTEST_SHARD_INDEX=0 suite 2 no.such.test
 suite 0 $one --transport=socket
-prints 'the options leave this target out'
+prints 'this target is excluded by the options'
 suite 2 $one --corosync="$work/absent"
 
 test_case 'what was not judged gives 2, as in check'
@@ -33,7 +33,7 @@ says 'not judged: '
 
 test_case 'a wildcard must select a test that is not skipped, in whichever shard'
 suite 2 'live_shm.*' --service=sim
-says 'only tests that are skipped: the options leave this target out'
+says 'only tests that are skipped: this target is excluded by the options'
 [[ ${out##*$'\n'} == 'live_shm: the whole target is skipped: '* ]] || fail "$last" "the last line: ${out##*$'\n'}"
 for shard in 0 1 2; do
   export GTEST_TOTAL_SHARDS=3 GTEST_SHARD_INDEX=$shard
@@ -122,11 +122,11 @@ test_case 'a failure has the call, the stack of a crash, the plan and a command 
 plant '*(volatile int *)8 = 0'
 for target in simulated_socket live_shm; do
   RC_PARAMS='seed=5 max_success=1' suite 1 "$one:$target.dispatch/ONE/CS_ERR_LIBRARY" --library="$work/planted.so"
-  prints 'seen at seed 5'
+  prints 'found with seed 5'
   [[ $out != *SKIPPED* ]] || continue
   out=${out##*RUN}
   prints 'cmap_dispatch(ONE) crashes with SIGSEGV'
-  prints 'breaks cmap_dispatch.'
+  prints 'violates cmap_dispatch.'
   prints $'stack:\n  in cmap_dispatch at '
   prints '> - {op: dispatch'
   eval "call 0 $(sed -n 's/^replay: cmapsim //p' <<<"$out")"

@@ -92,7 +92,7 @@ grep -q '<failure' "$work/timeout/test.xml" || fail "$last" 'expected a failure 
 
 test_case 'a rule whose result is cached refuses an absolute path'
 for word in --library=/opt/a.so /opt/a.yaml -f/etc/a.conf '--driver=python3 /opt/a.py' --env=A=b:/opt; do
-  expect 2 'give the rule tags = ["external"]' "${rule[@]}" "$word"
+  expect 2 'add tags = ["external"]' "${rule[@]}" "$word"
 done
 ends 0 tools/for_user.sh cached t.runfiles cmapsim true a/b ../a //a:b --url=http://a/b
 ends 0 tools/for_user.sh external t.runfiles cmapsim true /opt/a.yaml

@@ -36,7 +36,7 @@ if grep -qv -e '^>' -e '^[0-9]*a[0-9,]*$' <<<"$changes" || ! grep -q '^>   - cla
 fi
 check 0 ', 0 changes' "$wrong" --expectations="$new" --update-expectations="$work/same.yaml"
 same_files 'it changes again' "$new" "$work/same.yaml"
-check 2 'is also what the command reads' "$wrong" --expectations="$new" --update-expectations="$new"
+check 2 'is also an input of this command' "$wrong" --expectations="$new" --update-expectations="$new"
 
 test_case 'the version decides whether a departure is expected'
 # Versions 2.0.0 to 2.4.0 are known to show the departure, and 2.6.0 is the first without it.

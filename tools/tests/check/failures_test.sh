@@ -32,7 +32,7 @@ causes() { jq -r '.[0].causes[] | .fault // .clause' "$work/result.json" | sort 
 test_case "a failure has the call, the marked step, the output and the library's frames, also in a replay"
 plant 'assert(step > 0 && "never negative")'
 call 1 "${adjusting[@]}" --update-expectations="$work/all.yaml"
-says 'so it hides every crash that breaks cmap_dec.returns'
+says 'so it hides every crash that violates cmap_dec.returns'
 for again in '' "$(sed -n 's/^replay: cmapsim //p' <<<"$err" | head -n 1)"; do
   [[ -z $again ]] || eval "call 0 $again"
   says ': cmap_dec crashes with SIGABRT'
@@ -42,7 +42,7 @@ for again in '' "$(sed -n 's/^replay: cmapsim //p' <<<"$err" | head -n 1)"; do
   [[ $err != *'in raise'* ]] || fail "$last" 'shows the frames of the C library' "$err"
 done
 call 0 "${adjusting[@]}" --expectations="$work/all.yaml"
-says 'so it hides every crash that breaks cmap_dec.returns'
+says 'so it hides every crash that violates cmap_dec.returns'
 
 # The step is shown however long the plan is, and also within a callback.
 write_plan "steps: [{op: initialize}, $(printf '{op: inc, key: test.a}, %.0s' {1..200})

@@ -22,7 +22,7 @@ call 0 replay --service=corosync $regressions/event-held-back.yaml
 callbacks=$(grep -c ' ! ' <<<"$out")
 ((callbacks == 12)) || fail "$last" "$callbacks callbacks, expected 12 of 13"
 call 0 shrink --service=corosync $regressions/event-held-back.yaml
-says 'shows nothing bad'
+says 'has no finding'
 
 # plan TRANSPORT: writes a plan that connects, and goes on with the lines of standard input.
 plan() {

@@ -20,13 +20,13 @@ prints 'the last words'
 check 2 --service-command="$server" --service=sim
 prints '--service-command cannot be used with --service=sim'
 check 2 --service-command="$server" --transport=shm
-prints 'speaks no shm'
+prints 'does not support shm'
 
 test_case 'the correct service'
 check 0 --service-command="$server" --cases=100
 prints 'service             1.0 '
 prints 'not offered by the service: the statistics'
-prints 'service, shm: skipped: the service does not speak it'
+prints 'service, shm: skipped: the service does not support this transport'
 [[ $out != *' fail,'* ]] || fail "$last" 'a clause fails' "$out"
 
 test_case 'no page says that an event comes before the reply'
@@ -44,7 +44,7 @@ cmapsim: 1
 steps: [{op: initialize}, {op: delete, key: test.a}]
 END
 call 0 replay --service-command="$server" --expect=finished "$work/delete.yaml"
-says 'transport: shm` has no effect: the service speaks only socket'
+says 'transport: shm` has no effect: the service supports only socket'
 call 1 replay --service-command="$server --defect=ends-at-delete" --expect=finished "$work/delete.yaml"
 says 'expected the ending "finished", got "finished service-ended exit status 3"'
 call 1 shrink --service-command="$server --defect=ends-at-delete" --seconds=0 "$work/delete.yaml"

@@ -45,7 +45,7 @@ says $'the last lines of its log:\n  udpu is not built in'
 
 test_case 'statistics that are there, but wrong'
 check 1 counts_twice cmap_keys.stats.ipcs 2
-prints 'stats.ipcs.global.active has changed by +4; expected +2'
+prints 'stats.ipcs.global.active changed by +4; expected +2'
 
 test_case 'events that do not come'
 check 1 no_delete_of_statistic cmap_keys.stats.tracked_prefix 1
@@ -60,7 +60,7 @@ prints dispatch/one-nonblocking/large-values
 # Shrinking goes on after a plan whose first keys the daemon refuses.
 sed 's/mode: ALL/mode: BLOCKING/' fixtures/plans/regressions/event-held-back.yaml >"$work/lost.yaml"
 call 1 shrink --corosync="$work/corosync" "$work/lost.yaml"
-says 'it still shows: '
+says 'the shrunk plan reproduces: '
 
 test_case 'events that a request or a quiet time costs'
 check 1 untrack_drops_queue cmap_track_add.notify_fn 200

@@ -75,16 +75,16 @@ test_case 'explain and help'
 
 while read -r clause; do
   call 0 explain "$clause"
-  prints "$clause, of clusters"
+  prints "$clause, a cluster clause"
 done < <(sed -n '/^| clause/,/^$/p' docs/clusters/reference/cluster-plans.md | cut -d '|' -f 2 | grep -oE '[a-z]+\.[a-z-]+')
 call 0 explain '*'
-prints "heal, a step of a cluster's plan"
+prints "heal, a step in a cluster plan"
 while read -r clause; do
   grep -qF "\`$clause\`" docs/clusters/reference/cluster-plans.md || fail "$last" "docs/clusters/reference/cluster-plans.md lacks $clause"
-done < <(sed -n 's/, of clusters$//p' "$work/out")
+done < <(sed -n 's/, a cluster clause$//p' "$work/out")
 for step in cut hang reload; do
   call 0 explain $step
-  prints "$step, a step of a cluster's plan"
+  prints "$step, a step in a cluster plan"
 done
 call 0 explain group.gap/were-apart
 prints 'No message is missing'

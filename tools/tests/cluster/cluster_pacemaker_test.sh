@@ -35,7 +35,7 @@ call 0 cluster "$examples/sbd-disk.yaml"
 says 'msgwait is assumed to be'
 in_order 'repair:' 'beta is off: reset by its watchdog' 'alpha fences beta: reboot, with sbd' 'vip starts on alpha'
 call 0 cluster "$examples/promotable.yaml"
-in_order 'stop: gamma' 'db is demoted on gamma' 'db is promoted on' 'gamma corosync ends' 'fences beta'
+in_order 'stop: gamma' 'db is demoted on gamma' 'db is promoted on' 'gamma corosync exits' 'fences beta'
 says 'downtime: data '
 
 test_case "sbd's message on the disk resets a node that still runs"
@@ -99,7 +99,7 @@ prints '! resource.once/running: vip runs on alpha beta'
 says 'pcs property set stonith-enabled=true'
 helps 'pcmk_delay_base=10s'
 [[ $out != *command.expected* ]] || fail "$last" "$out"
-says 'this pacemaker lacks the schema pacemaker-9.9'
+says 'the installed pacemaker does not have the schema pacemaker-9.9'
 ! grep -e hunter22 -e example-secret "$work/out" "$work/err" "$work/unfenced.trace" || fail "$last" 'shows a password'
 
 test_case 'pcs and crm accept the fence agent'
@@ -139,7 +139,7 @@ says_last 'resource placement is not judged'
 
 sed 's/name="monitor" interval="10s"/& speed="3"/' "$examples/fence-race.xml" >"$work/invalid.xml"
 with_cib 2 invalid.xml ''
-says "invalid.xml:$(grep -n speed "$work/invalid.xml" | cut -d : -f 1): does not fit the schema"
+says "invalid.xml:$(grep -n speed "$work/invalid.xml" | cut -d : -f 1): the CIB does not match the installed pacemaker"
 sed '/class="stonith"/,/<\/primitive>/d' "$examples/fence-race.xml" >"$work/no-device.xml"
 with_cib 1 no-device.xml ''
 prints '! resource.nowhere/no-fence-device'

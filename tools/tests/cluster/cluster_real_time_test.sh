@@ -137,7 +137,7 @@ says "plan.yaml:5: \`clock\` cannot be used with --real-time"
 plan 'nodes: 2
 steps: [{run: echo has run}]'
 call 2 cluster --real-time --each-failure "$work/plan.yaml"
-says 'runs one plan'
+says 'only a single plan can run in real time'
 # The limit is that of this test's user namespace.
 echo 0 >/proc/sys/user/max_user_namespaces
 call 2 cluster --real-time "$work/plan.yaml"

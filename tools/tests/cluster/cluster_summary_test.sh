@@ -113,6 +113,6 @@ tells 'beta is not fenced'
 test_case 'a guess is marked as one'
 
 with_cib 1 "$examples/diskless-sbd.xml" 'programs: logger about sbd'
-says 'seem to start sbd'
+says 'seems to start sbd'
 
 finish

@@ -79,7 +79,7 @@ replay=${out#*replay: cmapsim }
 eval "call 1 ${replay%%$'\n\n'*}"
 prints '! command.expected/oracle'
 call 2 sweep "$work/swept.yaml"
-says "is a cluster's plan; expected"
+says "is a cluster plan; use"
 
 sed "s/^steps: .*/steps: [{run: 'false', status: 0}]/" "$work/swept.yaml" >"$work/fuzzed.yaml"
 fuzz=(fuzz --cluster "$work/fuzzed.yaml" --runs=4 --shrink-runs=0 --output="$work/found" --format=json)

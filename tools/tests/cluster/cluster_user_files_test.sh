@@ -52,13 +52,13 @@ attributes: {beta: {planned: 1}}
 corosync: {quorum.two_node: 1}
 resources: {vip: {runs_on: beta}, web: {runs_on: beta}}
 steps: [{slow: app, by: 25s, operation: stop}, {stop: alpha}]'
-for words in 'using "report/beta/corosync.conf"' 'using "alpha/cib.xml"' 'is a file of corosync 2' 'node attribute lost,' \
+for words in 'using "report/beta/corosync.conf"' 'using "alpha/cib.xml"' 'is a corosync 2 configuration' 'node attribute lost,' \
   'ignores the property "colour"' 'ignores the value "fenced"' 'the simulation ignores standby' 'app moves to beta'; do
   says "$words"
 done
 says 'kept, which keeps its value'
 says 'ignores the value "suicide" of placement-strategy'
-[[ $err != *'attribute planned,'* && $err != *otherwise* ]] || fail "$last" 'has a wrong note' "$err"
+[[ $err != *'attribute planned,'* && $err != *differently* ]] || fail "$last" 'has a wrong note' "$err"
 
 bzip2 -c report/alpha/cib.xml >pe-input-1.bz2
 call 2 cluster pe-input-1.bz2
@@ -76,7 +76,7 @@ says 'together with the archive'
 head -c 17M /dev/zero >report/beta/cib.xml
 tar -czf large.tgz report
 call 2 cluster large.tgz
-says 'large.tgz: "report/beta/cib.xml" is too large; expected at most 16 MiB'
+says 'large.tgz: "report/beta/cib.xml" is too large; the limit is 16 MiB'
 head -c 300 report.tar.bz2 >cut.tar.bz2
 call 2 cluster cut.tar.bz2
 says 'cut.tar.bz2: cannot be unpacked'
@@ -91,7 +91,7 @@ cib "$unfenced" "<primitive id='one' class='systemd' type='x'/><primitive id='tw
   "<op_defaults><meta_attributes id='d'><rule id='d-r' score='INFINITY'><rsc_expression id='d-e' class='lsb'/></rule>
     <nvpair id='d-t' name='timeout' value='100s'/></meta_attributes></op_defaults>" >loop.xml
 with_cib 2 loop.xml ''
-says 'pacemaker treats one otherwise'
+says 'pacemaker treats one differently'
 in_order 'flag starts' 'flag stops' 'flag starts'
 says_last 'starts or promotes flag repeatedly'
 

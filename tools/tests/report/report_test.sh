@@ -60,7 +60,7 @@ grep -q '^- and [0-9]* more$' list.md || fail 'the checklist does not say what i
 jq '.[0].summary.outcome = "words " * 50' good.json >long.json
 report long.json --format=markdown | grep -q 'words words \.\.\.$' || fail 'a long text ends within a word'
 
-report good.json --format=markdown | grep -q '^- \[x\] .*cmap_dispatch.one.*does not find the tracker' ||
+report good.json --format=markdown | grep -q '^- \[x\] .*cmap_dispatch.one.*fails to look up the tracker' ||
   fail 'the checklist does not say what departs'
 
 test_case 'JUnit XML from saved results'
@@ -89,12 +89,12 @@ jq '.[0].format = 2' good.json >later.json
 jq 'del(.[0].format)' good.json >earlier.json
 jq '.[0] | .results = [] | .situations = [] | .traces = [] | .plans = [] | [range(33) as $i | .]' good.json >wide.json
 refuses 'none.json: No such file' none.json
-refuses 'text.json:1: is no JSON' good.json text.json
-refuses 'empty.json: has no results' empty.json
-refuses 'later.json: a later version of cmapsim wrote it' later.json
-refuses 'earlier.json: an earlier version of cmapsim wrote it' earlier.json
+refuses 'text.json:1: invalid JSON' good.json text.json
+refuses 'empty.json: contains no results' empty.json
+refuses 'later.json: written by a newer version of cmapsim' later.json
+refuses 'earlier.json: written by an older version of cmapsim' earlier.json
 refuses '33 targets' wide.json
-refuses 'have no trace' --format=perfetto silent.json
+refuses 'contain no trace' --format=perfetto silent.json
 refuses 'is longer than' /dev/zero
 
 test_case 'the page is not printed on a terminal'

@@ -67,7 +67,7 @@ test_case 'bad endings'
 
 run 1 -- sh -c 'kill -STOP $$; echo on'
 says 'cmapsim: deadlock SIGSTOP after 0 of virtual time'
-says 'it was stopped, and nobody sends it SIGCONT'
+says 'was stopped, and no process is left to send it SIGCONT'
 run 0 -- sh -c '(sleep 0.1; kill -CONT $$) & kill -STOP $$; echo on'
 prints_just on
 write_plan 'steps: [{op: signal, signal: SIGSTOP, after: 10ms}, {op: signal, signal: SIGCONT, after: 1h}]'
@@ -81,7 +81,7 @@ says 'cmapsim: exit 0 after 1h'
 # A child kills its parent, its parent's parent, and all processes.
 run 1 -- sh -c 'sh -c "kill -9 \$PPID"; echo on'
 says 'cmapsim: crash SIGKILL'
-says 'it was killed'
+says 'the program was killed'
 run 0 -- sh -c 'sh -c "kill -9 \$(cut -d\" \" -f4 /proc/\$PPID/stat)"; echo on'
 prints_just on
 run 1 -- sh -c 'sh -c "kill -9 -1"; echo on'

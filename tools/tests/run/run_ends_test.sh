@@ -36,7 +36,7 @@ for mode in sleep threads late-handler library-on-exit quick; do
 done
 run 1 -- $ends deadlock
 says 'cmapsim: deadlock poll'
-says 'in an exit handler or destructor; it waits for what never comes'
+says 'in an exit handler or destructor; the program is blocked'
 run 1 -- $ends crash
 says 'in an exit handler or destructor'
 run 1 -- $ends status
@@ -78,7 +78,7 @@ run 0 -- $clocks busy-signal
 prints_just '2000 ms'
 run 1 --call-limit=300000 --trace="$work/trace" -- $clocks endless
 says 'cmapsim: livelock calls after '
-says 'it makes calls without end and never waits: more than 300000; --call-limit=N'
+says 'made more than 300000 calls without waiting; --call-limit=N'
 (($(wc -l <"$work/trace") < 260000)) || fail "$last" "the trace has each call"
 
 # The plan's `clock` changes that.
@@ -112,7 +112,7 @@ run 1 -- $clocks heartbeat
 says 'cmapsim: stall poll'
 run 0 --until=2h --trace="$work/trace" -- $clocks heartbeat
 says 'cmapsim: until after 2h of virtual time'
-says 'it was still running: --until=2h'
+says 'was still running at --until=2h'
 [[ $(tail -n 1 "$work/trace") == '7200000000000 = until' ]] || fail "$last" "$(tail -n 1 "$work/trace")"
 run 0 --until=60d -- $clocks heartbeat
 says 'cmapsim: until after 60d'
@@ -138,7 +138,7 @@ done
 client=fixtures/programs/reconnecting
 run 0 --until=2h -- $client
 prints_just connected
-says 'it was still running: --until=2h'
+says 'was still running at --until=2h'
 write_plan $'horizon: 2h\nsteps:\n  - {op: set, by: peer, after: 1h, key: app.a, value: uint8:1}'
 run 1 --plan="$work/plan.yaml" --trace="$work/first" -- $client
 prints_just $'connected\nchanged app.a'
@@ -160,17 +160,17 @@ rm "$work/trace"
 # The run takes too much real time.
 run 2 --real-limit=200ms -- $clocks ticks
 says 'cmapsim: limit real-time after '
-says 'it took more than 200ms of real time'
+says 'took more than 200ms of real time'
 
 # It computes for too long.
 run 1 --cpu-limit=200ms -- $clocks compute
 says 'cmapsim: limit cpu-time after 0 of virtual time'
-says 'it computed for more than 200ms without a call; --cpu-limit=DURATION'
+says 'computed for more than 200ms without a call; --cpu-limit=DURATION'
 
 # The program writes too much, or a child does.
 run 1 --output-limit=4MiB -- $clocks prints
 says 'cmapsim: limit output after '
-says 'it wrote more than 4 MiB; --output-limit=SIZE'
+says 'wrote more than 4 MiB; --output-limit=SIZE'
 run 1 --output-limit=4MiB -- $clocks prints-by-child
 says 'cmapsim: limit output after '
 # Copies count too, and end right behind the limit.
@@ -192,7 +192,7 @@ test_case 'wrong use'
 run 2 --until=2x -- true
 says '--until: "2x" is not a duration'
 run 2 --until=0 -- true
-says '--until: 0 is no bound'
+says '--until: the duration must be greater than 0'
 run 2 --cpu-limit=2 -- true
 says '--cpu-limit: "2" has no unit'
 run 2 --real-limit=soon -- true

@@ -163,7 +163,7 @@ for compiler in gcc clang; do
   says 'AddressSanitizer: 77 byte(s) leaked in 1 allocation(s)'
   compiled "raced-$compiler" $compiler -fsanitize=thread $others/heap_overflow.c -lcmap || continue
   run 0 -- "$work/raced-$compiler"
-  says "has the thread or memory sanitizer"
+  says "built with ThreadSanitizer or MemorySanitizer"
 done
 compiled static gcc -static $others/sleeps.c && run 0 -- "$work/static"
 prints_just 'an hour later'

@@ -14,7 +14,7 @@ shows_deadlock() {
     'thread 1 waits in pthread_mutex_lock for a mutex that thread 0 holds' "in lock_backwards $(at backwards)"
 }
 shows_busy() {
-  in_order 'thread 0 waits in pthread_join for the end of thread 1' "in join $(at joins)" 'thread 1 runs' "$(at "$1")"
+  in_order 'thread 0 waits in pthread_join for thread 1 to exit' "in join $(at joins)" 'thread 1 is running' "$(at "$1")"
 }
 
 test_case 'run'
@@ -26,7 +26,7 @@ shows_busy computes
 expect 1 'livelock calls' "$cmapsim" run --call-limit=5000 -- "$work/stuck" calls
 shows_busy calls
 expect 1 'limit output' "$cmapsim" run --output-limit=1KiB -- yes
-prints 'thread 0 runs'
+prints 'thread 0 is running'
 
 test_case 'the threads of a child'
 expect 1 'thread 0 waits in wait4' "$cmapsim" run -- sh -c "'$work/stuck' locks; exit"
@@ -39,9 +39,9 @@ run 0 --until=1h -- "$work/stuck" idles
 test_case 'sweep'
 search 1 'finding: waits for ever' sweep --jobs=1 --faults='service.reply.error CS_ERR_NO_MEMORY' -- "$work/stuck" after-error
 shows_deadlock
-expect 0 'What each thread does:' cat "$work"/findings/*/*/finding.txt
+expect 0 'What each thread is doing:' cat "$work"/findings/*/*/finding.txt
 shows_deadlock
-expect 2 'it fails without any fault: livelock' "$cmapsim" sweep --jobs=1 --output="$work/findings" -- "$work/stuck" calls
+expect 2 'fails even without faults: livelock' "$cmapsim" sweep --jobs=1 --output="$work/findings" -- "$work/stuck" calls
 shows_busy calls
 
 finish

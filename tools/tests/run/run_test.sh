@@ -48,7 +48,7 @@ run 1 --plan=$plans/no-memory.yaml -- corosync-cmapctl -g test.a
 says 'Failed to initialize the cmap API'
 run 1 --plan=$plans/service-stopped.yaml -- corosync-cmapctl -g test.a
 says 'cmapsim: stall'
-says "up to the plan's horizon"
+says "until the plan's horizon"
 run 1 --plan="$work/keys.yaml" -- corosync-cmapctl -t test.a
 says 'cmapsim: deadlock poll'
 says '{op: input}'
@@ -152,7 +152,7 @@ says 'cmapsim: exit 1'
 
 test_case 'wrong use'
 run 2 -- no-such-program
-says 'there is no program no-such-program in PATH'
+says 'cannot find the program no-such-program in PATH'
 run 2 -- ./no-such-program
 says 'is not a program'
 run 2
@@ -161,7 +161,7 @@ run 2 --plan=no-such-plan.yaml -- true
 says 'no-such-plan.yaml'
 printf 'cmapsim: 1\nsteps: [{op: initialize}]\n' >"$work/client.yaml"
 run 2 --plan="$work/client.yaml" -- true
-says 'step 0 (initialize) is a step of the client'
+says 'step 0 (initialize) is a client step'
 printf 'cmapsim: 1\nfaults: [{fault: host.fly.errno, errno: EINTR}]\n' >"$work/bad.yaml"
 run 2 --plan="$work/bad.yaml" -- true
 says 'bad.yaml:2:18: unknown fault "host.fly.errno"'

@@ -36,7 +36,7 @@ must_have 'the trace' "$(<"$work/trace")" '* 0 libcmap.call.error nth=2 function
 run 2 --plan="$work/plan.yaml" -- corosync-cmapctl -g totem.cluster_name
 says 'fault 0, libcmap.call.error, never injected'
 echo 'steps: [{op: initialize}]' >>"$work/plan.yaml"
-expect 2 'is for programs and unit tests' tools/cmapsim replay "$work/plan.yaml"
+expect 2 'is only for programs and unit tests' tools/cmapsim replay "$work/plan.yaml"
 
 test_case 'parts of the plan that had no effect'
 cat >"$work/undone.yaml" <<'END'
@@ -52,7 +52,7 @@ says 'undone.yaml: fault 0, service.process.kill, never injected'
 says 'undone.yaml: step 0, set by a peer, failed: CS_ERR_ACCESS; clients cannot change config.reload_in_progress'
 says 'undone.yaml: step 2, delete by a peer, was never reached'
 [[ $err != *'step 1'* ]] || fail "$last" "$err"
-says 'or give it `optional: true`'
+says 'or mark it `optional: true`'
 run 1 --strict --plan="$work/undone.yaml" -- false
 says 'fault 0, service.process.kill, never injected'
 run 0 --pass-status --plan="$work/undone.yaml" -- true
@@ -81,10 +81,10 @@ steps:
   - {op: service, action: start, after: 3s}
   - {op: input, value: "binary:61*70000"}'
 run 2 --strict --plan="$work/plan.yaml" -- sleep 5
-says 'step 0, service, had no effect: the service was running'
+says 'step 0, service, had no effect: the service was already running'
 says 'step 2, service, had no effect: the service was dead'
 [[ $err != *'step '[13]* ]] || fail "$last" "$err"
-says 'never switched to another thread'
+says 'never switched threads'
 says 'switch 0 of `schedule` had no effect'
 says 'standard input buffers only 64 KiB'
 write_plan 'schedule: {one_in: 1, switches: [{task: 1}]}'
@@ -95,7 +95,7 @@ keys: [{key: app.a, value: uint8:1, read_only: true}, {key: stats.srp.mcast_tx, 
 steps: [{op: member, node: 1, status: joined, address: 10.0.0.9}]'
   run 2 --strict --corosync --plan="$work/plan.yaml" -- true
   for text in '`corosync: 3.1.10.24` had' '`keys` did not' '`read_only` of app.a had' \
-    'stats.srp.mcast_tx was not set' '`address` of step 0' 'the node was running'; do
+    'stats.srp.mcast_tx was not set' '`address` of step 0' 'the node was already running'; do
     says "$text"
   done
   run 0 --strict --plan="$work/plan.yaml" -- true
@@ -112,7 +112,7 @@ test_case 'services that the simulated one lacks'
 run 0 -- corosync-cmapctl -g totem.version
 [[ $err != *note* ]] || fail "$last" "$err"
 run 1 -- corosync-quorumtool -s
-says "note: the program was refused corosync's quorum: of corosync's services only cmap is simulated; --corosync"
+says "note: the program tried to use corosync's quorum, but only CMAP is simulated; use --corosync"
 
 test_case 'statistics: clients cannot set them, and they count by themselves'
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: stats.srp.mcast_tx, value: uint64:7}]\n' >"$work/statistic.yaml"
@@ -172,7 +172,7 @@ run 139 --pass-status -- $sampler crash
 test_case 'a program that starts processes without end reaches a bound'
 run 1 -- $sampler forks
 says 'cmapsim: limit processes after '
-says "more than 512 processes at once"
+says "more than 512 processes or threads"
 
 test_case 'if a program cannot run, the message has the reason'
 printf '#!/no/such/interpreter\n' >"$work/script"
@@ -180,15 +180,15 @@ cp /usr/bin/env "$work/foreign"
 printf '\xb7' | dd of="$work/foreign" bs=1 seek=18 conv=notrunc status=none
 chmod +x "$work/script" "$work/foreign"
 run 2 -- "$work/script"
-says 'is a script whose interpreter /no/such/interpreter is not there'
+says 'is a script whose interpreter /no/such/interpreter is missing'
 run 2 -- "$work/foreign"
-says 'is for AArch64'
+says 'is built for AArch64'
 
 test_case 'messages suggest the nearest word'
 run 2 --servce -- true
 says 'unknown option "--servce"'
 run 2 corosync-cmapctl -g test.a
-says 'options of the program go after --, as in run -- corosync-cmapctl -g'
+says 'put the program and its options after --, as in run -- corosync-cmapctl -g'
 run 2 --until=106751d -- true
 says 'is too long; expected at most'
 for wrong in 'fault: service.kill, nth: 1' 'fault: service.reply.error, nth: 1, error: TRY_AGAIN'; do
@@ -202,7 +202,7 @@ test_case 'the command never overwrites its input'
 cp $plans/tracking-over-days.yaml "$work/kept.yaml"
 run 2 --plan="$work/kept.yaml" --trace="$work/../${work##*/}/kept.yaml" -- true
 says "--trace="
-says 'is also what the command reads'
+says 'is also an input of this command'
 run 2 --trace=/none/x -- true
 says '--trace=/none/x: cannot be written'
 

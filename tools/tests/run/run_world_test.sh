@@ -176,9 +176,9 @@ run 2 --same-as="$work/first.log" -- cat "$work/read"
 says ' is the first that differs'
 says " = 3"
 run 2 --same-as="$work/read" -- true
-says 'expected a file that --world-log has written'
+says 'expected a file written by --world-log'
 run 2 --world-log="$work/both" --trace="$work/both" -- true
-says 'name one file'
+says 'name the same file'
 
 test_case 'the same calls in each run, also beside busy processes'
 

@@ -61,14 +61,14 @@ call 2 report --strict 1.json 3.json
 call 2 compare whole.json 1.json 3.json
 prints 'shard 2 of 3 is missing'
 call 0 compare 1.json 2.json 2.json 3.json whole.json
-prints 'shard 2 of 3 is repeated'
+prints 'shard 2 of 3 is duplicated'
 call 1 report --strict 1.json 2.json 3.json 2.json
-says '1 finding in 3 runs; shard 2 of 3 is repeated'
+says '1 finding in 3 runs; shard 2 of 3 is duplicated'
 call 1 "${fuzz[@]}" --seed=2 --shard=2/3 --json=seed.json given/wrong.yaml
 says 'found in run 2: '
 prints '--shard=2/3'
 call 2 report --strict 1.json seed.json 3.json
-says 'seed.json is a foreign shard: its search is'
+says 'seed.json is a shard of a different search: it was run as'
 call 0 compare 2.json 2.json
 prints 'only shard 2 is compared'
 call 2 compare 2.json seed.json
@@ -84,7 +84,7 @@ cp whole.json cluster.json
 echo '# changed' >>given/corosync.conf
 call 1 "${fuzz[@]}" --shard=2/3 --json=file.json given/wrong.yaml
 call 2 report --strict 1.json file.json 3.json
-says 'file.json is a foreign shard: its configuration differs'
+says 'file.json is a shard of a different search: its configuration differs'
 echo 'echo no' >given/step.sh
 printf '%s\n' 'cmapsim: 1' 'configuration: corosync.conf' 'talk: none' \
   'steps: [{run: sh given/step.sh}]' >given/script.yaml
@@ -93,7 +93,7 @@ for shard in 1 2; do
   echo '# changed' >>given/step.sh
 done
 call 2 report --strict 1.json 2.json
-says '2.json is a foreign shard'
+says '2.json is a shard of a different search'
 call 2 cluster --runs=2 --json=/dev/full given/script.yaml
 
 test_case 'the shards of sweeps'

@@ -36,11 +36,11 @@ test_case 'a search that gets SIGTERM'
 } >corosync.conf
 terminated 'cmapsim-findings/*/none.yaml' cluster --jobs=1 corosync.conf
 prints 'what happened'
-prints 'each row has run once' # the plan was there before the table had ended
+prints 'each row was run only once' # the plan was there before the table had ended
 terminated 'corpus/*.yaml' fuzz --corpus=corpus -- true
 
 test_case 'a check whose time is over'
-expect 2 'the time was over' "$cmapsim" check --service=sim --for=1ms
+expect 2 'the time limit expired' "$cmapsim" check --service=sim --for=1ms
 is_not_complete
 
 test_case 'findings and results that cannot be written'
@@ -54,7 +54,7 @@ call 1 "${fuzz[@]/wrong.yaml/other.yaml}"
 grep -q 'echo no' cmapsim-findings/cluster-*/*.yaml || fail "$last" 'it has replaced a finding'
 for file in cmapsim-findings/cluster-*/*.trace; do rm "$file" && mkdir "$file"; done
 call 2 "${fuzz[@]}"
-prints 'its plan, which could not be written'
+prints 'the plan could not be saved'
 is_not_complete
 call 2 sweep --junit=/dev/full --faults='host.open.*' -- corosync-cmapctl -g totem.version
 says_last 'not complete'

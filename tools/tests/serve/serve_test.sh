@@ -26,7 +26,7 @@ done
 test_case 'messages name services that are not served'
 call 0 serve -- sh -c 'corosync-quorumtool -s; corosync-quorumtool -s; corosync-cmapctl -g totem.version'
 prints 'totem.version (u32) = 2'
-[[ $err == *"cmapsim: a client was refused corosync's quorum: of corosync's services only cmap is served"* ]] ||
+[[ $err == *"cmapsim: refused a connection to corosync's quorum service: only cmap is available"* ]] ||
   fail "$last" "$err"
 
 test_case "the command's status"
@@ -105,7 +105,7 @@ call 0 serve --plan="$work/plan.yaml" -- sh -c '
   echo "status $?"'
 prints_just $'CS_OK\nCS_OK\ntest.soon (u8) = 1\nCS_ERR_NOT_EXIST\nCS_OK\nCS_OK\nstatus 1'
 says 'note: step 0, set by a peer, was never reached'
-says 'note: step 2, service, had no effect: the service was running'
+says 'note: step 2, service, had no effect: the service was already running'
 says 'note: fault 0, service.reply.delay, never injected'
 says 'horizon` had no effect'
 [[ $err != *'step 1'* ]] || fail "$last" 'a note on what has happened' "$err"
@@ -133,7 +133,7 @@ call 0 serve -- bash -c '
   "$cmapsim" serve --name=other 2>"$TEST_TMPDIR/other" & pid=$!
   until grep -q "serving other over shm" "$TEST_TMPDIR/other"; do sleep 0.01; done
   kill "$pid"; wait "$pid"; echo "status $?"'
-prints_just $'cmapsim: another service has the name cmap in thi\nstatus 0'
+prints_just $'cmapsim: the name cmap is already in use in this \nstatus 0'
 
 test_case 'check fails a daemon that never notifies trackers'
 call 1 check --corosync=fixtures/wrong/daemon/without_events --service=corosync --transport=shm --cases=20 \

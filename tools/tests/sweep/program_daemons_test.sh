@@ -81,7 +81,7 @@ shard() { "$cmapsim" sweep --corosync --faults='host.*' --plan="$work/shorter.ya
 shard 1
 shard 2 --for=1h
 call 2 report --strict "$work/1.json" "$work/2.json"
-says '2.json is a foreign shard'
+says '2.json is a shard of a different search'
 
 test_case 'real programs'
 

@@ -56,7 +56,7 @@ prints 'finding: unknown handle'
 sweep 1 --faults=service.reply.delay -- "$clients/mixes_handles_wrong" reads
 prints 'finding: handle used after finalize'
 run 2 --strict -- "$clients/mixes_handles_wrong" reads
-says 'note: mixes_handles_wrong calls cmap_get_uint32 with a handle that it has finalized'
+says 'note: mixes_handles_wrong calls cmap_get_uint32 with a handle that it has already finalized'
 sweep 0 --faults=service.reply.delay -- "$clients/mixes_handles_right"
 
 test_case 'the finding says what to correct'

@@ -61,7 +61,7 @@ known:
 END
 sweep 0 'no finding' --expectations="$work/expected.yaml" -- "${version[@]}"
 echo 'check: "false"' >"$work/check.yaml"
-faults='service.reply.delay*' sweep 0 'takes the place of `check`' --expectations="$work/check.yaml" --check=true -- "${version[@]}"
+faults='service.reply.delay*' sweep 0 'overrides `check`' --expectations="$work/check.yaml" --check=true -- "${version[@]}"
 sed -i '/output/d' "$work/expected.yaml"
 sweep 0 'known: 1 finding' --expectations="$work/expected.yaml" -- $wrong
 cat >"$work/mistyped.yaml" <<'END'
@@ -69,7 +69,7 @@ known:
   - {finding: lost-change-cmap_set_uint32-service.reply.eror-CS_ERR_NO_MEMORY, reason: it is so}
   - {finding: crash-cmap_get-host.malloc.errno-ENOMEM-in-print_kye, reason: it is so}
 END
-sweep 1 'has the known id crash-cmap_get-host.malloc.errno-ENOMEM-in-print_kye' --expectations="$work/mistyped.yaml" -- $wrong
+sweep 1 'the known id crash-cmap_get-host.malloc.errno-ENOMEM-in-print_kye' --expectations="$work/mistyped.yaml" -- $wrong
 prints 'did you mean "lost-change-cmap_set_uint32-service.reply.error-CS_ERR_NO_MEMORY"?'
 sed -i 's/lost-change/lost-chnage/' "$work/mistyped.yaml"
 sweep 2 'did you mean "lost-change"?' --expectations="$work/mistyped.yaml" -- $wrong

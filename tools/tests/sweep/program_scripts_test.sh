@@ -77,9 +77,9 @@ test_case 'a listing gives the keys'
 printf '$ corosync-cmapctl\r\ntotem.cluster_name (str) = a = b\r\napp.blob (bin)\r\nstats.pg.msg_reserved (u32) = 7\r\n' >"$work/listing"
 run 0 --plan="$work/listing" -- sh -c 'corosync-cmapctl; corosync-cmapctl -m stats stats.pg.msg_r; ! corosync-cmapctl -d totem.cluster_name | grep deleted'
 in_order 'totem.cluster_name (str) = a = b' 'msg_reserved (u32) = 7'
-says 'listing:3:1: app.blob is left out'
+says 'listing:3:1: app.blob is ignored'
 says CS_ERR_ACCESS
-search 0 'app.blob is left out' sweep --plan="$work/listing" --faults='service.accept.*' -- corosync-cmapctl
+search 0 'app.blob is ignored' sweep --plan="$work/listing" --faults='service.accept.*' -- corosync-cmapctl
 
 test_case "a swept fault may keep the run from the plan's own fault"
 write_plan 'faults: [{fault: service.reply.delay, nth: 2, delay: 1s}]'

@@ -133,6 +133,6 @@ sweep 2 'fails even without faults: exit 1' -- corosync-cmapctl -g no.such.key
 sweep 0 'no finding' --faults='service.*' --expect-exit=1 -- corosync-cmapctl -g no.such.key
 sweep 2 'is not repeatable even without faults' -- /bin/sh -c ': | readlink /proc/self/fd/0'
 sweep 2 'expected an extended regular expression' --ignore='(' -- corosync-cmapctl
-sweep 2 'client is the program' --plan=fixtures/plans/scenarios/backlog.yaml -- corosync-cmapctl
+sweep 2 'the program is the client' --plan=fixtures/plans/scenarios/backlog.yaml -- corosync-cmapctl
 
 finish

@@ -140,7 +140,7 @@ sweep 1 'does not print "totem.version' --env=KEY=totem.version --faults='servic
 grep -q 'run --env=KEY=totem.version ' "$work"/findings/corosync-cmapctl*/*/finding.txt ||
   fail "$last" 'no --env'
 KEY=totem.version search 1 'wrong answer' fuzz --env=KEY --runs=20 "${of_key[@]}"
-sweep 2 'is not set here' --env=NO_SUCH_VARIABLE -- true
+sweep 2 'is not set in the environment' --env=NO_SUCH_VARIABLE -- true
 sweep 0 'no finding' --faults='service.reply.*' -- $clients/exits_with_zero_right 3>"$work/log"
 [[ $out != *'cannot use a snapshot'* ]] || fail "$last" 'it has lost a snapshot' "$out"
 # Bazel's time limit ends the search, although an argument of the program looks like --for.

@@ -270,7 +270,7 @@ TEST(FailureTable, TellsWhatFollowsAWantedFencing) {
   EXPECT_EQ(RowOf(MadeUpCluster(wants).OfAll(80, ev::Rest())).course,
             "a does not fence b: that node is a member, and pacemaker is idle again");
   EXPECT_EQ(RowOf(wants.Ring(6, "a", true).OfAll(80, ev::Rest())).course,
-            "a does not fence b: the run ends, and pacemaker has logged no reason");
+            "a does not fence b: pacemaker logged no reason before the run ended");
 }
 
 TEST(FailureTable, CallsASecondInstanceNoMove) {

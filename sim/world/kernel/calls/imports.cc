@@ -42,6 +42,7 @@ long (*send_and_receive)(void* connection, const iovec* request, uint32_t parts,
 
 // libcpg repeats a join or a leave at once while the last one is under way. It and the daemon would
 // only answer each other, so time would never move, and the token never come.
+// So each retry takes 10 ms. This works only if libcpg is linked with BIND_NOW, as Debian's is.
 long SendRequestAndPauseIfBusy(void* connection, const iovec* request, uint32_t parts,
                                void* response, size_t size, int32_t timeout) {
   constexpr int32_t kLeave = 1;  // the id of a leave request; that of a join is 0
