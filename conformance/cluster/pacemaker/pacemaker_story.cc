@@ -44,11 +44,11 @@ std::string CauseOfPowerOff(const ClusterTrace& trace, const ev::Power& power) {
     case PowerCause::kWatchdog:
       return "reset by its watchdog";
     case PowerCause::kRestart:
-      return "reset by its own " + power.program;
+      return "reset locally by " + power.program;
     case PowerCause::kPowerOff:
-      return "switched off by its own " + power.program;
+      return "powered off locally by " + power.program;
     case PowerCause::kCrash:
-      return "crashed by its own " + power.program;
+      return "kernel crash triggered by " + power.program;
     default:
       return "reset by the plan";
   }

@@ -194,7 +194,7 @@ bool SchedulerAnswer::LacksFenceDevice() const {
 std::string SchedulerAnswer::WhyAllStopped() const {
   for (const std::string name : {"maintenance-mode", "stop-all-resources"}) {
     if (const std::string id = IdOfProperty(name, "true"); !id.empty())
-      return WithId("the CIB has " + name, id);
+      return WithId("the CIB sets " + name, id);
   }
   return {};
 }
@@ -249,7 +249,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ClusterWideStopReason(const Path& p
   for (const std::string response : {"stop", "block", "ignore"}) {
     for (const XmlElement* const operation : path[0]->All("op", "on-fail", response)) {
       if (HasFailed(path[0]->Get("id"), operation->Get("name")).value_or(false))
-        return {"it has failed, and has on-fail=" + response, operation->Get("id")};
+        return {"it failed with on-fail=" + response, operation->Get("id")};
     }
   }
   for (const XmlElement& one : constraints_.children) {
@@ -269,7 +269,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInSettings(const Path& path,
                                                               bool promoted) const {
   if (online_.at(node).Get("standby_onfail") == "true") {
     const Path operations = configuration_.All("op", "on-fail", "standby");
-    return {"a failure has set standby",
+    return {"a failure activated standby mode",
             operations.size() == 1 ? operations[0]->Get("id") : "on-fail"};
   }
   for (const std::string mode : {"standby", "maintenance"}) {
@@ -285,7 +285,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInSettings(const Path& path,
       continue;
     if (IsInPath(path, banned)) return {"it is banned", ban->Get("id")};
     if (!path.back()->All("primitive", "id", banned).empty())
-      return {banned + " of its group is banned", ban->Get("id")};
+      return {"its group member " + banned + " is banned", ban->Get("id")};
   }
   return {};
 }
@@ -295,7 +295,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonOnNode(const Path& path, cons
   if (StopReason reason = ReasonInSettings(path, node, promoted); !reason.first.empty())
     return reason;
   if (const std::string setting = ReachedThreshold(path, node); !setting.empty())
-    return {"it has failed", setting};
+    return {"it failed", setting};
   return ReasonInOtherResources(path, node, promoted);
 }
 
@@ -353,9 +353,9 @@ SchedulerAnswer::Lasting SchedulerAnswer::WhyCleanupIsNeeded(const std::string& 
         OnFailPolicyOf(path, operation, ParseInterval(failure->Get("interval") + "ms"));
     if (response == "stop" ||
         (response == "standby" && online_.at(node).Get("standby_onfail") == "true"))
-      return {"it has failed with on-fail=" + response};
+      return {"it failed with on-fail=" + response};
     if (IsHardError(failure->Get("exitcode"), failure->Get("interval")) && !Excludes(id, node))
-      return {"its " + operation + " gives: " + failure->Get("exitstatus"), true};
+      return {"its " + operation + " operation returned: " + failure->Get("exitstatus"), true};
   }
   const std::string setting = ReachedThreshold(path, node);
   if (setting.empty() || Excludes(id, node)) return {};
@@ -368,14 +368,14 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOtherResources(const Path& 
   for (const XmlElement* const member : path.back()->All("primitive")) {
     if (member == path[0]) break;
     if (NodesOf(member->Get("id")).contains(node)) continue;
-    const std::string lacks = "it lacks " + member->Get("id");
+    const std::string needs = "it depends on " + member->Get("id");
     for (const XmlElement* const one :
          constraints_.All("rsc_colocation", "rsc", path[1]->Get("id"))) {
       if (ScoreIn(one->Get("score")) < 0 &&
           NodesOf(one->Get("with-rsc"), IsPromotedRole(one->Get("with-rsc-role"))).contains(node))
-        return {lacks + ", which avoids " + one->Get("with-rsc"), one->Get("id")};
+        return {needs + ", which must not run with " + one->Get("with-rsc"), one->Get("id")};
     }
-    return {lacks, path[1]->Get("id")};
+    return {needs + ", which is not running", path[1]->Get("id")};
   }
   for (const XmlElement& one : constraints_.children) {
     const std::string action = one.Get("first-action");
@@ -386,15 +386,16 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOtherResources(const Path& 
         action != "stop" && action != "demote";
     if (is_order && promoted == (then == "promote") &&
         NodesOf(one.Get("first"), action == "promote").empty())
-      return {"it waits for " + one.Get("first"), one.Get("id")};
+      return {"it is waiting for " + one.Get("first"), one.Get("id")};
     if (one.name != "rsc_colocation" || !IsInPath(path, one.Get("rsc")) ||
         promoted != IsPromotedRole(one.Get("rsc-role")) || !one.Get("node-attribute").empty())
       continue;
     const bool with_promoted = IsPromotedRole(one.Get("with-rsc-role"));
     const bool is_there = NodesOf(one.Get("with-rsc"), with_promoted).contains(node);
     if (ScoreIn(one.Get("score")) != (is_there ? -kInfiniteScore : kInfiniteScore)) continue;
-    return {(is_there ? "it must avoid " : "it lacks ") +
-                std::string(with_promoted ? "the promoted " : "") + one.Get("with-rsc"),
+    return {fmt::format("it must {}run with {}{}, which is {}running", is_there ? "not " : "",
+                        with_promoted ? "the promoted " : "", one.Get("with-rsc"),
+                        is_there ? "" : "not "),
             one.Get("id")};
   }
   if (const std::string opt_in = LacksLocation(path, node); !opt_in.empty() && !promoted)
@@ -405,7 +406,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOtherResources(const Path& 
 std::string SchedulerAnswer::WhyStopped(const std::string& id, bool promoted) const {
   if (std::string why = WhyAllStopped(); !why.empty()) return why;
   if (std::string why = WhyUnmanaged(id); !why.empty()) return why;
-  if (Starts(id)) return "pacemaker has not executed its start";
+  if (Starts(id)) return "pacemaker has not started it yet";
   Path path;
   if (!FindPrimitive(configuration_, id, path))
     return configuration_.children.empty() ? "the cause is unknown" : "it was deleted from the CIB";

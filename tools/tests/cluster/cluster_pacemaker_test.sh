@@ -41,7 +41,7 @@ says 'downtime: data '
 test_case "sbd's message on the disk resets a node that still runs"
 
 with_cib 0 "$examples/sbd-disk.xml" 'steps: [{after: 1s, cut: beta}]'
-in_order 'alpha fences beta' 'beta is off: reset by its own sbd'
+in_order 'alpha fences beta' 'beta is off: reset locally by sbd'
 
 test_case 'a node that is back before msgwait is over hears that it was fenced, unless sbd starts later'
 
@@ -120,7 +120,7 @@ steps:
   - {after: 2s, run: ping 10.0.0.254 -w 2, status: 1}
   - {after: 5s, fail: vip, operation: start}
   - {after: 6s, fail: vip}'
-in_order 'it has failed on alpha' 'not-beta)'
+in_order 'it failed on alpha' 'not-beta)'
 says 'respond even if their node is dead'
 with_cib 1 unfenced.xml 'steps: [{after: 1s, run: pkill -9 -x corosync, on: alpha}]'
 [[ $out != *crm_simulate* ]] || fail "$last" "$out"

@@ -16,9 +16,9 @@ steps:
   - {after: 30s, start: b}
   - {after: 35s, run: cat /proc/uptime, on: b, prints: "65.0"}'
 in_order '1.000000 b is off: reset by the plan' 'b is off, so the step does nothing there' '4.000000 b boots' \
-  'b quorate: a b' 'b is off: reset by its own sh' 'b boots' 'b is off: switched off by its own perl' \
+  'b quorate: a b' 'b is off: reset locally by sh' 'b boots' 'b is off: powered off locally by perl' \
   '30.000000 * start: b'
-[[ $out != *'| runs'* && $out != *'| lives'* && ${out#*switched off} != *boots* ]] || fail "$last" "$out"
+[[ $out != *'| runs'* && $out != *'| lives'* && ${out#*powered off} != *boots* ]] || fail "$last" "$out"
 
 test_case 'the watchdog: one opener, the magic close, and a frozen node'
 

@@ -26,14 +26,14 @@ with_cib 0 many.xml 'steps:
   - {fail: ipmi-beta}
   - {after: 5s, run: crm_resource --fail -r frail -N alpha}'
 tells 'spare stays stopped: it has target-role=Stopped (spare-set)'
-tells 'frail runs nowhere: it has failed on alpha (frail-set)'
+tells 'frail runs nowhere: it failed on alpha (frail-set)'
 tells 'vip runs nowhere: it is banned on alpha (cli-ban-vip-on-alpha), standby is set on beta (nodes-2-standby)'
-tells 'near runs nowhere: it lacks vip on alpha (with-vip)'
-tells 'far runs nowhere: it must avoid last on alpha (not-with-last)'
-tells 'later runs nowhere: it waits for vip on alpha (after-vip)'
+tells 'near runs nowhere: it must run with vip, which is not running on alpha (with-vip)'
+tells 'far runs nowhere: it must not run with last, which is running on alpha (not-with-last)'
+tells 'later runs nowhere: it is waiting for vip on alpha (after-vip)'
 tells 'ticketed runs nowhere: the ticket site is not granted (by-ticket)'
 tells 'first runs nowhere: it has target-role=Stopped (first-meta_attributes-target-role)'
-tells 'second runs nowhere: it lacks first on alpha (pair)'
+tells 'second runs nowhere: it depends on first, which is not running on alpha (pair)'
 says 'the fence device ipmi-beta is stopped'
 says 'ipmi-beta needs a cleanup on alpha'
 
@@ -102,7 +102,7 @@ with_cib 0 circle.xml 'steps:
   - {after: 15s, repair: vip}
   - {run: crm_resource --ban -r vip -N alpha; crm_resource --ban -r vip -N beta}'
 tells 'vip runs nowhere: it is banned on alpha (cli-ban-vip-on-alpha)'
-tells 'held runs nowhere: it has failed, and has on-fail=block (held-check)'
+tells 'held runs nowhere: it failed with on-fail=block (held-check)'
 
 with_cib 0 "$examples/fence-race.xml" 'steps:
   - {run: crm_resource --move -r vip -N beta; crm_resource -D -r ipmi-beta -t primitive}
