@@ -141,6 +141,8 @@ class OutcomeJudge {
         return ProgramFinding{FindingKind::kSpins,
                               "the program makes calls in an endless loop" + TextOfEndingPlace()};
       case EndingKind::kLimit:
+        if (run_.ending.limit == RunLimit::kRealTime)
+          return ProgramFinding{FindingKind::kHang, "the program exceeds the limit on real time"};
         return ProgramFinding{
             run_.ending.limit == RunLimit::kProcesses ? FindingKind::kForks : FindingKind::kFloods,
             "the program exceeds a limit, so the run ends with \"" + run_.ending.text + "\""};

@@ -38,9 +38,9 @@ inline namespace programs {
   X(kMultiplies,  "retries multiply",  "During an outage, the program retries at an increasing rate.") \
   X(kHasty,       "retries without a pause", "The program tries to connect ten or more times without pausing, and then gives up.") \
   X(kNoEnd,       "no end after signal", "The program keeps running after the signal that should terminate it.") \
-  X(kHang,        "hang",              "The program computes or blocks without making any call that cmapsim intercepts.") \
+  X(kHang,        "hang",              "The program computes or blocks without making any call that cmapsim intercepts, or a run exceeds the limit on real time.") \
   X(kSpins,       "livelock",          "The program makes calls in an endless loop, without waiting.") \
-  X(kFloods,      "output without end", "The program exceeds --output-limit, or the limit on the real time of a run.") \
+  X(kFloods,      "output without end", "The program exceeds --output-limit.") \
   X(kForks,       "processes without end", "The program keeps starting processes or threads until it reaches the limit.") \
   X(kWaits,       "waits for ever",    "The program is blocked forever.") \
   X(kMisuses,     "handle used after finalize", "The program calls libcmap with a handle that was already finalized.") \

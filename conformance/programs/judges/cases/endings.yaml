@@ -68,6 +68,10 @@
   given: READER; REFUSED
   breaks: ends limit output
   keeps: prints limit 3
+- finds: hang [] real time
+  given: READER; REFUSED
+  breaks: ends limit real-time
+  keeps: prints limit 3
 - finds: processes without end [] "limit processes"
   given: READER; REFUSED
   breaks: ends limit processes
