@@ -30,7 +30,7 @@ clauses:
     sha256: 17b590726abfcde8245b5b3902de7ffaf8c0c9d5d47de4ae1c0e86d5c6ea79e6
     judged_as: [cmap_delete.deletes, cmap_delete.not_exist]
     text: >-
-      The function deletes only a key that exists, such as one that cmap_set created.
+      The function deletes only a key that exists. It can delete a key that cmap_set created.
   - shared: handle
   - id: cmap_delete.key_name
     place: 'DESCRIPTION, key_name'

@@ -34,7 +34,8 @@ clauses:
     sha256: 821631e6a9961889b4f8bdaaff08a0d29eaeb2b5d77a517e826f47d62dabd7fa
     fails_in: [initialize]
     text: >-
-      A user other than root can connect only while a key grants access to that user or its group.
+      A user other than root can connect if and only if a key currently grants access to that user
+      or its group.
   - id: cmap_keys.uidgid.removal
     place: 'DYNAMIC CHANGE USER/GROUP PERMISSION TO USE COROSYNC IPC'
     sentence: 'For removal of ... delete the key'
