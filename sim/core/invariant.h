@@ -1,6 +1,6 @@
 // Checks what must hold unless cmapsim itself has a defect.
 //
-//   CheckInvariant(until_ns >= now_ns, "virtual time has gone back");
+//   CheckInvariant(until_ns >= now_ns, "virtual time went backwards");
 //
 // Unlike assert(3), the check is in every build, and does not abort: an abort in a process with the
 // code under test would be reported as a crash of that code.

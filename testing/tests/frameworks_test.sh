@@ -51,7 +51,7 @@ test_case 'behind a wrapper, as libtool makes one, a test program runs as it doe
 script() { printf '#!/bin/sh\n%s\n' "$2" >"$TEST_TMPDIR/$1" && chmod +x "$TEST_TMPDIR/$1"; } # NAME CODE
 script wrapper "exec '$TEST_TMPDIR'/\$1"
 script passing "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/wrapper' gtest"
-XML_OUTPUT_FILE='' says 0 passing '[  PASSED  ] 1 test' 'starts again from its beginning'
+XML_OUTPUT_FILE='' says 0 passing '[  PASSED  ] 1 test' 'restarted outside the simulation'
 compile plain -fsanitize=address || exit 1 # its library must be loaded before cmapsim's
 script failing "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/wrapper' plain"
 says 1 failing 'expected: value == '

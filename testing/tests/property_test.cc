@@ -196,7 +196,8 @@ TEST(Property, SaysWhichFaultsItHasHad) {
     });
   });
   const std::string said = testing::internal::GetCapturedStderr();
-  EXPECT_NE(said.find("of 100 cases:\n  host.*.errno 100\nOK, passed"), said.npos) << said;
+  EXPECT_NE(said.find("in 100 cases"), said.npos) << said;
+  EXPECT_NE(said.find(":\n  host.*.errno 100\nOK, passed"), said.npos) << said;
 }
 
 TEST(Faults, InterruptAWait) {

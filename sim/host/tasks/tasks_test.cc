@@ -52,7 +52,7 @@ using InvariantDeathTest = TasksTest;
 TEST_F(InvariantDeathTest, OneTaskRunsAtATime) {
   // Other tasks wake the new one, so its own still take their first for the current one.
   const auto wake_without_switch = [this] { Tasks().SwitchTo(Create(1, [] {})); };
-  EXPECT_EXIT(wake_without_switch(), testing::ExitedWithCode(2), "internal error: a task runs");
+  EXPECT_EXIT(wake_without_switch(), testing::ExitedWithCode(2), "internal error: a task is running");
 }
 
 TEST_F(InvariantDeathTest, ACaseBeginsWithOneTask) {
@@ -60,7 +60,7 @@ TEST_F(InvariantDeathTest, ACaseBeginsWithOneTask) {
     Create(1, [] {});
     tasks_.BeginRun();
   };
-  EXPECT_EXIT(begin_with_two(), testing::ExitedWithCode(2), "internal error: a task of the last");
+  EXPECT_EXIT(begin_with_two(), testing::ExitedWithCode(2), "internal error: a task from");
 }
 
 TEST_F(InvariantDeathTest, TimeNeverGoesBack) {
@@ -68,7 +68,7 @@ TEST_F(InvariantDeathTest, TimeNeverGoesBack) {
     TestHost& host = TestHost::Get();
     host.Run([&] { host->time().AdvanceByWorkTo(-1); });
   };
-  EXPECT_EXIT(go_back(), testing::ExitedWithCode(2), "internal error: virtual time has gone back");
+  EXPECT_EXIT(go_back(), testing::ExitedWithCode(2), "internal error: virtual time went");
 }
 
 TEST_F(TasksTest, EachHasItsOwnErrnoAndAStackAtItsOwnPlace) {

@@ -293,7 +293,7 @@ prints 'live: skipped: the daemon given by --corosync was not run'
 
 unset TEST_UNDECLARED_OUTPUTS_DIR
 call 1 check "${small[@]}" --library="$root/$wrong/same_handle.so"
-says '.handle_identifies by '
+says '.handle_identifies, found by '
 prints 'cmap_initialize.handle_identifies: fails in '
 ends_with 'does not conform: * clauses: *'
 [[ -d cmapsim-findings ]] || fail "$last" 'no directory of findings'
@@ -308,7 +308,7 @@ echo '# clause: cmap_dec.decreases' >"$stale"
 cp "$plan" "$mine"
 call 1 check "${small[@]}" --library="$root/$wrong/same_handle.so" -v
 prints 'libcmap, simulated, shm: does not conform'
-prints '    also: cmap.h.handle_filled'
+prints '    also applies to: cmap.h.handle_filled'
 prints '  situations, by clause '
 [[ ! -e $stale && -e $mine && -e $plan ]] || fail "$last" 'stale findings, or files of others'
 one_failure=(check "${small[@]}" --clause=cmap_initialize.handle_identifies --library="$root/$wrong/same_handle.so")
@@ -322,7 +322,7 @@ TEST_UNDECLARED_OUTPUTS_DIR=$work/outputs call 1 "${one_failure[@]}"
 # If a clause is judged as another one, it fails with that one.
 call 1 check "${small[@]}" --clause=cmap.h.handle_filled --library="$root/$wrong/same_handle.so"
 says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'
-prints 'as cmap_initialize.handle_identifies: '
+prints 'as for cmap_initialize.handle_identifies: '
 
 json=(check "${small[@]}" "$clause" --seed=7 --format=json)
 call 0 "${json[@]}"
