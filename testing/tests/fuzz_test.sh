@@ -69,7 +69,7 @@ says 'the client needs fork,'
 ends 2 env CLIENT=executes "$work/clients" 0 0
 says 'the client needs execv,'
 ends 2 env CLIENT=joins_cpg "$work/clients" 0 0
-says 'the client needs another service than CMAP'
+says 'the client needs a service other than CMAP'
 ends 2 env CLIENT=pairs_sockets "$work/clients" 0 0
 says 'the client needs socketpair,'
 says 'cmapsim fuzz -- PROGRAM'

@@ -84,7 +84,7 @@ int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   // libqb probes the pid of a dead service at each disconnection. It may equal a real pid.
   if (process == host.service().pid()) return -ESRCH;
   if (process == getppid() && process != kClientPid)
-    return signal == 0 ? 0 : host.NeedWorld("kill of its parent");
+    return signal == 0 ? 0 : host.NeedWorld("kill of the parent process");
   const bool is_own =
       process == 0 || process == kClientPid || process == -kClientPid || process == -getpgrp();
   if (is_own && signal != 0) host.delivery().RaiseHere(signal);

@@ -84,11 +84,11 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
     // the fuzzer would only ever test how the client gives up.
     if (!name.empty() && host.code() == ClientCode::kFuzzTarget &&
         (!host.has_idle_machine() || IsOtherServiceOfCorosync(name)))
-      host.NeedWorld("another service than CMAP, such as CPG or quorum");
+      host.NeedWorld("a service other than CMAP, such as CPG or quorum");
   } else if (socket.As<ServiceDatagrams>() && socket.As<ServiceDatagrams>()->Connect(name)) {
     return 0;
   }
-  if (!name.empty() && IsBound(host, name)) host.NeedWorld("connect to its own socket");
+  if (!name.empty() && IsBound(host, name)) host.NeedWorld("a connection to its own socket");
   if (host.has_idle_machine()) return ConnectToNobody(host, socket, address, size);
   // A library that listens on a socket is run in a world instead, so no listener exists here.
   const std::string path(NameIn(address, size));

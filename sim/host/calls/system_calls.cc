@@ -25,7 +25,7 @@ long Futex(VirtualHost& host, const uint32_t* word, int operation, uint32_t valu
     return woken;
   }
   if (command != FUTEX_WAIT && command != FUTEX_WAIT_BITSET)
-    host.NeedWorld("futex with another operation than waiting and waking");
+    host.NeedWorld("a futex operation other than wait and wake");
   if (!IsTimeout(time)) return -EINVAL;
   if (*word != value) return -EAGAIN;
   const clockid_t clock =

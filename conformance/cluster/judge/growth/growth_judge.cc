@@ -92,7 +92,7 @@ class GrowthJudge : public EventJudge {
     for (const Quantity& quantity : kQuantities) {
       if (quantity.value == &ev::Size::memory && std::ranges::count(sizes, 0, quantity.value) > 0) {
         verdicts_.LeaveOut({at.at}, NotJudgedReason::kPartial, kClause, "the daemons' memory",
-                           "their heap is not that of glibc, or cannot be read");
+                           "the daemons do not use glibc's allocator, or their heap is unreadable");
       } else if (KeepsGrowing(sizes, quantity)) {
         verdicts_.Find(
             at, fmt::format("{}/{}/{}", kClause, quantity.name, step),

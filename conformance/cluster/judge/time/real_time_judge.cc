@@ -27,7 +27,8 @@ class RealTimeJudge : public EventJudge {
   void BeforeEvent(const ClusterEvent& event) override {
     if (event.kind == EventKind::kRealTime) {
       is_real_ = true;
-      verdicts_.Doubt("resource.outage", "in real time it depends on this machine's processors");
+      verdicts_.Doubt("resource.outage",
+                      "with --real-time, the outage depends on this machine's speed");
     }
     if (!is_real_) return;
     // Delays before the cluster has formed are ignored, because starting all nodes at once keeps

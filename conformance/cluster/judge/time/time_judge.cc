@@ -69,7 +69,7 @@ class TimeJudge : public EventJudge {
     for (int i = 0; i < plan_.size(); ++i) EndStall(i, cluster_[i]);
     if (bad_since_)
       verdicts_.Suspend(*bad_since_, kTimeClauses,
-                        "the links are neither good nor cleanly partitioned");
+                        "the links are neither healthy nor cleanly partitioned");
     if (!has_judged_failover_)
       verdicts_.Suspend(0, "links.failover",
                         "no link was cut while the cluster was stable, had a healthy spare link, "
@@ -333,7 +333,7 @@ class TimeJudge : public EventJudge {
       }
       verdicts_.Find({now_, i},
                      IdOfStall("quorum.stale", node.reach, now_).value_or("quorum.stale"),
-                     SentenceOfStall(*stalled_at, node) + ", though its links are good");
+                     SentenceOfStall(*stalled_at, node) + ", though its links are healthy");
     }
   }
 

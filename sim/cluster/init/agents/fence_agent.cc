@@ -24,18 +24,18 @@ struct FenceParameter {
 constexpr FenceParameter kFenceParameters[] = {
     {"action", "reboot", "The action"},
     {"port", "", "The node to fence"},
-    {"plug", "", "The same as port"},
-    {"nodename", "", "The same; takes precedence"},
+    {"plug", "", "Alias for port"},
+    {"nodename", "", "Alias for port, which takes precedence"},
     {"delay", "0", "Seconds before the agent begins to fence"},
     {"duration", "1", "Seconds from the request until the power is off"},
-    {"host", "", "The machine of the plan at which the device is; by default each node reaches it"},
+    {"host", "", "The machine that hosts the device; by default every node can reach it"},
     {"fails", "", "The actions that fail, or all"},
     {"method", "power", "power, storage, sbd, kdump or ping"},
-    {"devices", "", "The disks of the method sbd"},
-    {"ping_targets", "", "The hosts of the method ping"},
-    {"ping_maxfail", "0", "How many of them need not answer"},
-    {"timeout", "60", "Seconds for which the method kdump waits"},
-    {"resource", "", "Its id in the CIB, for the steps of a plan"}};
+    {"devices", "", "The disks for the sbd method"},
+    {"ping_targets", "", "The hosts for the ping method"},
+    {"ping_maxfail", "0", "How many pings may fail"},
+    {"timeout", "60", "The timeout of the kdump method, in seconds"},
+    {"resource", "", "The device's id in the CIB, for use in a plan's steps"}};
 
 // How long an unreachable device is awaited, like the `login_timeout` of real agents.
 constexpr Nanos kLoginTimeout = 5 * kSecond;
@@ -167,7 +167,7 @@ class FenceAgent {
       const std::string& targets = given_["ping_targets"];
       const auto silent = std::ssize(SplitAt(targets, ',')) - CountHostsAnsweringPing(targets);
       if (silent <= ParseNumber<int>(given_["ping_maxfail"]).value_or(0)) return 0;
-      return FailToFence("a host does not answer its ping");
+      return FailToFence("a host does not answer pings");
     }
     if (method != "sbd") return Fail("the method is unknown");
     RecordFencing(effect, given_["resource"]);
