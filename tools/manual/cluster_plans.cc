@@ -116,7 +116,7 @@ constexpr std::string_view kPage = R"(# Cluster plans
 <!-- `bazel run //docs:write_schemas` writes this page. -->
 
 This page lists the plan fields, steps and clauses of [`cmapsim cluster`](../guides/cluster.md).
-A plan begins with `cmapsim: 1`, and has a [schema](../../schemas/cluster.schema.json).
+A plan begins with `cmapsim: 1` and follows a [JSON schema](../../schemas/cluster.schema.json).
 
 ## Fields
 
@@ -128,7 +128,7 @@ A `corosync.conf` can be at most 1 MiB in size, with at most 16 levels of sectio
 
 ## Steps
 
-Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, which say [when it runs](clusters.md#when-a-step-runs).
+Each step can also have `after`, `when`, `at`, `nth`, `settled` and `wait`, which control [when it runs](clusters.md#when-a-step-runs).
 With `optional: true`, it is not an error if the step [has no effect](clusters.md#what-has-no-effect).
 
 | step | meaning |
@@ -140,15 +140,15 @@ The reference describes the syntax of [CALLS](clusters.md#calls) and [SECTIONS](
 
 `and` selects the links between the step's nodes and a second set of nodes.
 `from` is similar, but affects only the traffic that comes from the second set.
-`ring` restricts the step to one ring, and leaves cuts on other rings in place.
+`ring` restricts the step to one ring; cuts on other rings remain.
 
 For `join` and `leave`, NAME is a CPG group.
-For the other steps, it is a resource, a fence device or the path of a disk.
-Faults in these survive a reboot, except for a resource crash from `fail`.
+For the other steps, NAME is a resource, a fence device or the path of a disk.
+Faults in resources, fence devices and disks persist across a reboot, except for a resource crash caused by `fail`.
 OPERATION is an agent action, such as `start`, `stop`, `monitor`, `promote` or `reboot`.
 
 `start` changes a node's settings only if its corosync is not running.
-If an earlier `say` still has unsent messages, they get the size of the new `say`.
+The size given in a `say` step also applies to unsent messages from earlier `say` steps.
 
 ## Clauses
 

@@ -15,7 +15,7 @@ OWN(hosts, GIVEN(ReadHosts), NodesText(plan, false),
     R"({"type": "array", "items": {"$ref": "#/definitions/node"}})",
     "Additional machines without corosync.")
 OWN(corosync, GIVEN(ReadCorosync), SectionsText(plan.corosync), Sections().schema,
-    "Sections that are appended to `corosync.conf`, and override its settings.")
+    "Sections that are appended to `corosync.conf` and override its settings.")
 // ReadPacemaker reads these seven together, because they depend on each other.
 OWN(cib, ReadPacemaker(map, source_, plan_), PathText(plan.cib), R"({"type": "string"})",
     "The path of a CIB. pacemaker starts on each node after corosync.")
@@ -31,15 +31,14 @@ OWN(sbd, , SbdText(plan),
     "The path of sbd's configuration file, a map of its settings, `true` for Debian's defaults, "
     "or `false`.")
 OWN(disks, , plan.disks.empty() ? "" : FormatScalars(plan.disks), Texts("").schema,
-    "The device paths, below `/dev`, of up to eight disks of 64 MiB that all nodes share.")
+    "The paths (under `/dev`) of up to eight disks of 64 MiB each, shared by all nodes.")
 OWN(boot, , BootText(plan.boot), R"({"anyOf": [{"const": "never"}, )" + Duration().schema + "]}",
     "How long a node takes to start corosync after a reset, by default 60s. With `never`, the "
     "node stays off.")
 OWN(watchdog, , plan.watchdog == 0 ? "" : FormatDuration(plan.watchdog), Duration().schema,
     "The timeout of a Proxmox-style watchdog that works without sbd, in whole seconds up to 1h.")
 PLAIN(rings, Number("N", 1, kMostPlannedRings),
-      "The number of knet links per node, from 1 (the default) to 8. It can only be used with "
-      "`nodes`.")
+      "The number of knet links per node, from 1 (the default) to 8. This field requires `nodes`.")
 PLAIN(latency, Duration(), "The delay of each datagram, by default 200us.")
 PLAIN(jitter, Duration(), "The maximum random delay that is added to `latency`.")
 PLAIN(ordered, Truth(),
@@ -55,23 +54,23 @@ PLAIN(first, Nodes(Among::kMembers),
       "Nodes that start 100ms before the others. One of them becomes pacemaker's DC.")
 PLAIN(clock_offset, Duration(), "An offset that is added to the wall clock of all nodes.")
 PLAIN(talk, Choice("amount", kTalkNames),
-      "How much the test process on each node sends to the CPG group `cmapsim`. The default is "
+      "How much traffic each node's test process sends to the CPG group `cmapsim`. The default is "
       "`little`: 3 messages every two seconds, and more at membership changes. `much` is 20 "
-      "messages per second. `none` turns the traffic off, and is the default with `cib`.")
+      "messages per second. `none` turns the traffic off and is the default with `cib`.")
 OWN(keys, GIVEN(ReadKeys), KeysText(plan), R"({"type": "array", "items": {"$ref": "#/definitions/key"}})",
-    "CMAP keys that are set on each node that starts with the cluster, such as `{key: app.size, "
+    "CMAP keys to set on each node that starts with the cluster. An example is `{key: app.size, "
     "value: \"uint32:7\"}`.")
 OWN(files, GIVEN(ReadCommonFiles), FilesText(plan), R"({"$ref": "#/definitions/files"})",
-    "A map from paths to the nodes' initial files.")
+    "The nodes' initial files, as a map from path to contents.")
 PLAIN(shared, Texts("a directory", &CheckPath), "Directories that the nodes share.")
 PLAIN(programs, Texts("a command"),
-      "Commands that start on each node whenever its corosync starts. If a command is still "
-      "running from before, it is restarted when it exits, unless corosync is stopping.")
+      "Commands that start on each node whenever its corosync starts. If an earlier instance is "
+      "still running, the new one starts when that instance exits, unless corosync is stopping.")
 OWN(oracles, GIVEN(ReadOracles), OraclesText(plan),
     R"({"anyOf": [{"$ref": "#/definitions/oracle"},
                   {"type": "array", "items": {"$ref": "#/definitions/oracle"}}]})",
-    "Commands that check your invariants. After the cluster has recovered, they run on each node "
-    "that runs corosync, and must exit with 0. To name one, write `{name: NAME, run: COMMAND}`.")
+    "Commands that check your invariants. After the cluster has recovered, they must exit with 0 "
+    "on each node that runs corosync. To name an oracle, write `{name: NAME, run: COMMAND}`.")
 PLAIN(tools, Truth(),
       "If `true`, cmapsim runs `corosync-cfgtool -s` and `corosync-quorumtool -s` on one node "
       "after the cluster has recovered, and checks their output. Generated plans set this field.")
@@ -81,12 +80,12 @@ PLAIN(needs, Releases(),
       "The oldest release that supports the plan's settings, such as `corosync 3.1.7`. With an "
       "older release, `check --cluster` skips the plan, and other commands reject it.")
 PLAIN(allow, Globs(),
-      "Globs for the ids of findings that you accept. These are printed as remarks, and do not "
-      "fail the run. A glob can also name rows of the failure table, such as `alpha dies`, which "
-      "may then be `down`, `degraded` or `unstable`.")
+      "Globs for the ids of findings that you accept. These findings are printed as remarks and do "
+      "not fail the run. A glob can also match rows of the failure table, such as `alpha dies`. "
+      "Those rows are then allowed to be `down`, `degraded` or `unstable`.")
 PLAIN(generated, Truth(),
-      "Set to `true` in the plans that a search saves. Such a plan does not change your files, "
-      "and may contain steps that have no effect.")
+      "Set to `true` in the plans that a search saves. Such a plan does not change your files "
+      "and is allowed to contain steps that have no effect.")
 OWN(steps, GIVEN(ReadSteps), StepsText(plan),
     R"({"type": ["array", "null"], "items": {"$ref": "#/definitions/step"}})", "The list of steps.")
 OWN(until, GIVEN(ReadUntil), UntilText(plan), Instant().schema, "The minimum duration of the run.")

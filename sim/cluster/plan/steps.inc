@@ -12,7 +12,7 @@
 
 STEP(Cut, "cut", kLinks, kJustifiesMembership | kCutsLinks, nodes, ENDS,
      "Separates these nodes from the others, replacing any earlier cuts. `[[a, b], [c], [d]]` "
-     "creates several partitions, and the nodes that are not listed form one more. With `and` or "
+     "creates several partitions; any unlisted nodes form an additional one. With `and` or "
      "`from`, the step cuts only the selected links, and earlier cuts remain.")
 STEP(Heal, "heal", kLinks, kJustifiesMembership | kRestoresLinks, nodes, ENDS,
      "Restores the links and network interfaces of these nodes.")
@@ -38,12 +38,12 @@ STEP(Stop, "stop", kDaemon, kIsFailure | kLeavesCleanly, nodes, ,
 STEP(KillCorosync, "kill_corosync", kDaemon, kIsFailure | kKillsDaemon, nodes, ,
      "Sends SIGKILL to corosync. The node and its other programs keep running.")
 STEP(KillProgram, "kill_program", kDaemon, kJustifiesFencing, program, ON,
-     "Sends SIGKILL to all processes of the Nth command in `programs`. The plan's common programs "
-     "are numbered before the node's own.")
+     "Sends SIGKILL to all processes of the Nth command in `programs`. The plan's top-level "
+     "programs are numbered first, followed by the node's own.")
 STEP(Start, "start", kMachine, kIsFailure | kStartsDaemon, nodes,
      MAY("corosync", sections) MAY("build", build),
      "Starts corosync if it is not running, and restarts programs that `kill_program` killed. "
-     "`corosync` and `build` change the node's settings and build before it starts.")
+     "The fields `corosync` and `build` select new settings and another build for the node.")
 STEP(Freeze, "freeze", kMachine, kIsFailure | kSuspends, nodes, NEEDS("for", duration),
      "Suspends the whole node. Its clock keeps running.")
 STEP(Pause, "pause", kDaemon, kIsFailure | kSuspends, nodes, NEEDS("for", duration),
@@ -60,8 +60,8 @@ STEP(Rejoin, "rejoin", kDaemon, kNeedsTalk, nodes, MAY("by", by_cpg_leave),
 STEP(Say, "say", kDaemon, kNeedsTalk, messages, ON MAY("size", message_bytes),
      "Makes the test process send N CPG messages. Their sizes vary unless `size` is given.")
 STEP(Run, "run", kMachine, kIsCommand, command, ON MAY("prints", prints) MAY("status", status),
-     "Runs a shell command, by default on the first node. `prints` is a text that the output must "
-     "contain, and `status` is the expected exit status.")
+     "Runs a shell command, by default on the first node. `prints` is a string that the output "
+     "must contain, and `status` is the expected exit status.")
 STEP(Add, "add", kNodelist, kIsFailure | kListsNodes, nodes, ,
      "Adds these nodes to every nodelist, reloads the running nodes, and starts corosync on the "
      "new ones.")
@@ -72,8 +72,8 @@ STEP(Call, "call", kDaemon, kIsCommand, calls, ON,
      "Calls functions of corosync's libraries from a new process, by default on the first node.")
 STEP(Reset, "reset", kMachine, kIsFailure, nodes, , "Cuts the node's power, and boots it again.")
 STEP(Fail, "fail", kPart, kJustifiesFencing, part, OF_PART,
-     "Crashes a resource once, which its next monitor operation detects. For a fence device, a "
-     "disk or a given `operation` of a resource, the step causes errors until `repair`.")
+     "Crashes a resource once; its next monitor operation detects the crash. A fence device, a "
+     "disk or the given `operation` of a resource keeps failing until a `repair` step.")
 STEP(Hang, "hang", kPart, kJustifiesFencing, part, OF_PART,
      "Makes the operations of a resource or fence device hang. For a disk, reads and writes hang.")
 STEP(Slow, "slow", kPart, kJustifiesFencing, part, OF_PART NEEDS("by", duration),
@@ -81,16 +81,16 @@ STEP(Slow, "slow", kPart, kJustifiesFencing, part, OF_PART NEEDS("by", duration)
 STEP(Repair, "repair", kPart, 0, part, OF_PART, "Undoes `fail`, `hang` and `slow`.")
 STEP(Join, "join", kDaemon, kNeedsTalk | kChangesGroup, group, ON MAY("process", process),
      "Makes an additional test process join this CPG group. Each node has eight such processes, "
-     "with separate connections. A process sends a message whenever the group changes.")
+     "with separate connections. Each process sends a message whenever the group changes.")
 STEP(Leave, "leave", kDaemon, kNeedsTalk | kChangesGroup, group,
      ON MAY("process", process) MAY("by", by_cpg_finalize),
-     "Makes a process from `join` leave this CPG group. The process stays in its other groups.")
+     "Makes a process added by `join` leave this CPG group. The process stays in its other groups.")
 STEP(Measure, "measure", kDaemon, 0, nodes, MAY("rounds", rounds),
-     "Waits until the cluster has recovered, and records corosync's resource usage on these nodes "
-     "for `daemon.growth`. With `rounds`, all steps since the previous `measure` run N times, "
-     "including this one.")
+     "Waits until the cluster has recovered, then records corosync's resource usage on these "
+     "nodes for `daemon.growth`. With `rounds`, this step and all steps since the previous "
+     "`measure` are executed N times.")
 STEP(BadReload, "bad_reload", kDaemon, 0, sections, ,
-     "Waits until the cluster has recovered, and reloads with sections that corosync must reject. "
+     "Waits until the cluster has recovered, then reloads with sections that corosync must reject. "
      "The step then restores the files, and `reload.keys` checks what the reload changed.")
 
 #undef ON

@@ -13,15 +13,14 @@ std::span<const ClusterClause> ClusterClauses() {
   using enum JudgedWhen;
   static constexpr ClusterClause kClauses[] = {
       {"quorum.split", kAlways,
-       "There is no split brain: two partitions are never quorate at once. A partition that cannot "
-       "have detected the failure yet does not count."},
+       "There is no split brain: two partitions are never quorate at once. A partition does not "
+       "count until it has had time to detect the failure."},
       {"quorum.agreed", kAtEnd, "Either all members of a partition are quorate, or none is."},
       {"quorum.majority", kAtEnd,
-       "A cluster with all its nodes is quorate. Unless votequorum options are set, a partition is "
-       "quorate if and only if it has a majority."},
+       "A cluster is quorate when all its nodes are present. Unless votequorum options are set, a "
+       "partition is quorate if and only if it has a majority."},
       {"quorum.votes", kAlways,
-       "Each membership is quorate when votequorum(5) requires it, and is not quorate when that "
-       "page forbids it."},
+       "Each membership is quorate or inquorate as votequorum(5) specifies."},
       {"quorum.stale", kOnGoodLinks,
        "On good links, no node reports quorum for a long time while it has no working membership."},
       {"members.prompt", kOnGoodLinks,
@@ -43,20 +42,21 @@ std::span<const ClusterClause> ClusterClauses() {
        "Data is sent over the connected knet links that `link_mode` and `knet_link_priority` "
        "select. This is checked only with `talk`, several links and at most 8 machines."},
       {"links.status", kAtEnd,
-       "corosync_cfg_ring_status_get lists every link, and agrees with knet's statistics about "
+       "corosync_cfg_ring_status_get lists every link and agrees with knet's statistics about "
        "which nodes are connected. In a stable cluster, the reported status of each node and link "
        "matches the configuration and the network. Links that a reload adds are created."},
       {"links.crypto", kAlways,
-       "A corosync does not join nodes that use a different cipher or hash. If a cipher or hash is "
+       "A node does not join nodes that use a different cipher or hash. If a cipher or hash is "
        "set, it also does not join nodes that use a different key."},
       {"links.failover", kAlways,
        "No member is lost when a knet link is cut, provided that another link has been healthy for "
        "40 s and the cut link's ping timeout is below `token`."},
       {"reload.keys", kAlways,
        "After a reload, corosync has the same keys as a daemon that was started with the new file. "
-       "The numbers in the file's totem section appear in runtime.config, except for `token` and "
-       "values of 0. No reloadable setting is ignored. A `bad_reload` is rejected and changes "
-       "nothing, although it may delete keys that are missing from its file."},
+       "The numeric settings in the file's totem section appear in runtime.config, except for "
+       "`token` and values of 0. No reloadable setting is ignored. A `bad_reload` is rejected and "
+       "changes nothing, but corosync is allowed to delete keys that are missing from the rejected "
+       "file."},
       {"group.ghost", kAlways,
        "A CPG group contains no process from a node that is not a member. At the end, it also "
        "contains no process that has exited."},
@@ -67,10 +67,10 @@ std::span<const ClusterClause> ClusterClauses() {
        "they were sent."},
       {"group.order", kAlways, "All processes receive the CPG messages in the same order."},
       {"group.gap", kAlways,
-       "No message is missing, unless the CPG group was notified that the sender had left."},
+       "No message is missing unless the CPG group was notified that the sender had left."},
       {"group.same", kAlways,
-       "Processes that go through the same memberships receive the same messages in each of them, "
-       "including the first and last messages."},
+       "Processes that go through the same memberships receive the same messages in each "
+       "membership, including the first and last messages."},
       {"group.leave", kAlways,
        "A process is reported as leaving a CPG group only if it was a member."},
       {"group.change", kAlways,
@@ -87,23 +87,24 @@ std::span<const ClusterClause> ClusterClauses() {
        "count only with `ASAN_OPTIONS=detect_leaks=1`."},
       {"daemon.hang", kAtEnd, "corosync responds to clients, and exits when it is asked to stop."},
       {"daemon.spin", kAlways,
-       "corosync does not busy-loop: it never polls for a second without blocking while it "
-       "transfers almost no data."},
+       "corosync does not busy-loop: it never polls for a second without either blocking or "
+       "transferring a significant amount of data."},
       {"daemon.storm", kAlways,
-       "The nodes send at most about 20,000 datagrams per second each, not counting the token and "
-       "the messages of `say`."},
+       "Each node sends at most about 20,000 datagrams per second, not counting the token and "
+       "messages from `say` steps."},
       {"daemon.growth", kAlways,
        "corosync does not leak file descriptors, shared mappings or memory. The test needs eight "
        "or more rounds of the same steps, each ending with `measure`."},
       {"program.crash", kAlways,
        "The plan's programs and commands do not crash, and neither do their child processes."},
       {"program.exit", kAlways,
-       "None of the plan's programs exits with an error, unless its corosync has exited, a step "
-       "terminated it, or an earlier instance was still running."},
+       "None of the plan's programs exits with an error. An error is allowed if the node's "
+       "corosync has exited, a step terminated the program, or an earlier instance was still "
+       "running."},
       {"program.sanitizer", kAlways,
        "No sanitizer reports an error in the plan's programs and commands."},
       {"resource.once", kAlways,
-       "No CIB resource runs, or is promoted, on more nodes than allowed. No file that is listed "
+       "No CIB resource is running or promoted on more nodes than allowed. No file that is listed "
        "in the plan's `once` exists on two nodes at the same time; this is checked every 50 ms."},
       {"resource.nowhere", kAlways,
        "At the end, every resource that could run on some node is running. The finding's id gives "
@@ -125,8 +126,8 @@ std::span<const ClusterClause> ClusterClauses() {
        "Each `run` and `call` step gives the expected result, and corosync accepts each `reload` "
        "and each initial key. The plan's `oracles` exit with 0 after the cluster has recovered."},
       {"run.ends", kAlways,
-       "The simulation does not hit any of its limits. The real-time limit is an exception: a run "
-       "that reaches it is not judged."}};
+       "The simulation does not reach any of its limits. Reaching the real-time limit is not a "
+       "violation, but the run is then not judged."}};
   return kClauses;
 }
 
