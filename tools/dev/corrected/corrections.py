@@ -18,7 +18,7 @@ TABLE = pathlib.Path(__file__).absolute().with_name('table.yaml')
 FINDINGS = ROOT / 'docs/corosync/findings-corosync.md'
 KNOWN_DEFECTS = ROOT / 'fixtures/expectations/corosync_cluster.yaml'
 # The items of a finding that a patch repeats.
-IN_PATCH = ('Harm', 'Trigger', 'Cause', 'Correction', 'Versions')
+IN_PATCH = ('Harm', 'Trigger', 'Cause', 'Tested correction', 'Versions')
 SECURITY_NOTICE = ('This defect matters for security, and upstream has not been told of it. '
                    'Send the patch to the maintainers, and not to a public list.')
 
@@ -125,7 +125,7 @@ def changed_files(source: pathlib.Path, changes: list[Change]) -> dict[str, str]
 
 def plain(text: str) -> str:
     """Without the targets of links and the name of the correction, which a patch cannot use."""
-    return re.sub(r'\[(.*?)\]\(.*?\)|^Tested as `.*?`: ', r'\1', text)
+    return re.sub(r'\[(.*?)\]\(.*?\)| \(patch `.*?`\)', r'\1', text)
 
 
 def patch_of(correction: Correction, source: pathlib.Path, results: list[str]) -> str:

@@ -29,12 +29,12 @@ class CorrectionsTest(unittest.TestCase):
     def test_the_page_calls_tested_what_the_table_tests(self) -> None:
         sections, page = read_sections(), FINDINGS.read_text()
         tested = [(row, proof) for row in read_corrections().values() for proof in row.proofs]
-        self.assertEqual(page.count('** Tested'), len(tested))
+        self.assertEqual(page.count('**Tested correction:**'), len(tested))
         for row, proof in tested:
             self.assertTrue((ROOT / proof.plan).is_file())
             self.assertIn(proof.plan, sections[proof.finding]['Command'])
-            for text in [f'Tested as `{row.name}`', *row.remains]:
-                self.assertIn(text, sections[proof.finding]['Correction'])
+            for text in [f'(patch `{row.name}`)', *row.remains]:
+                self.assertIn(text, sections[proof.finding]['Tested correction'])
 
     def test_the_expectations_name_the_patches(self) -> None:
         entries = yaml.safe_load((ROOT / 'fixtures/expectations/corosync.yaml').read_text())['expectations']
@@ -44,7 +44,8 @@ class CorrectionsTest(unittest.TestCase):
     def test_a_patch_explains_its_defect(self) -> None:
         row = dataclasses.replace(read_corrections()['libcmap-freed-string'], changes=[])
         message = ' '.join(patch_of(row, ROOT, []).split())
-        for text in ('Harm: ', 'pacemaker then uses it', 'Trigger: ', 'Correction: write `*str`'):
+        for text in ('Harm: ', 'pacemaker then uses the freed memory', 'Trigger: ',
+                     'Tested correction: Write `*str` only on success. Versions: '):
             self.assertIn(text, message)
 
     def test_only_the_patches_for_security_say_so(self) -> None:
