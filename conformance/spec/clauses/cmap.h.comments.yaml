@@ -68,7 +68,7 @@ clauses:
       cmap_dec.handle, cmap_iter_init.handle, cmap_iter_next.handle, cmap_iter_finalize.handle,
       cmap_track_add.handle, cmap_track_delete.handle]
     text: >-
-      The handle is one that cmap_initialize returned.
+      The handle must have been returned by cmap_initialize.
   - id: cmap.h.cmap_fd_get.fd
     place: 'comment on cmap_fd_get'
     sentence: '@param fd ... poll'
@@ -89,7 +89,7 @@ clauses:
     sha256: 51ab358f1056d8eec23905cc605ecf75272f1f72b0f0567076726c77519c1136
     judged_as: [cmap_dispatch.possible_types]
     text: >-
-      The dispatch type is one of those that all of corosync's libraries share.
+      The dispatch types are common to all of corosync's libraries.
   - id: cmap.h.cmap_context_get.brief
     place: 'comment on cmap_context_get'
     sentence: '@brief cmap_context_get'

@@ -43,7 +43,7 @@ clauses:
     sha256: 17179deaeb1aec6d1ecaa2de17ec2b40caba70eb4c33717e2e58e7027188218d
     judged_as: [cmap_iter_next.iter_handle]
     text: >-
-      The iterator is one that cmap_iter_init created.
+      The iterator must have been created by cmap_iter_init.
   - id: cmap.h.cmap_iter_next.key_name
     place: 'comment on cmap_iter_next'
     sentence: '@param key_name place ... name of key.'

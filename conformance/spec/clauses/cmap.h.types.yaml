@@ -107,8 +107,8 @@ clauses:
     sha256: 649c2327bea2e370214dd63bcb4173fd499db8c508cee55cbff3191113f05343
     judged_as: [cmap_track_add.track_type.prefix]
     text: >-
-      With this bit, the tracker tracks all keys that begin with the name, and not only the key with
-      exactly that name.
+      With this bit, the tracker covers all keys that begin with the given name, not just the exact
+      match.
   - id: cmap.h.CMAP_TRACK_PREFIX.never_returned
     place: 'comment on CMAP_TRACK_PREFIX'
     sentence: 'This value is ... in adding track'

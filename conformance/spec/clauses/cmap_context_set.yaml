@@ -32,7 +32,7 @@ clauses:
     sha256: fd0c2fbbef8292833b702ef3610c7987165b503fae0c61e98e47d957dd0ecdc8
     text: >-
       The function accepts any pointer, even a null or invalid one. The library never dereferences
-      the pointer, and nothing else depends on it.
+      the pointer, and its value affects nothing else.
   - id: cmap_context_set.retrieved
     place: 'DESCRIPTION'
     sentence: 'It can ... cmap_context_get(3).'

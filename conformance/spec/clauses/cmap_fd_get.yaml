@@ -9,7 +9,8 @@ clauses:
     level: should
     judged_as: [cmap_fd_get.poll]
     text: >-
-      The manual page repeats the summary of cmap_dispatch, with which this function is used.
+      The manual page repeats the summary of cmap_dispatch, because the two functions are used
+      together.
   - shared: header
   - id: cmap_fd_get.signature
     place: 'SYNOPSIS'
@@ -23,7 +24,8 @@ clauses:
     sentence: 'The cmap_fd_get function ... cmap_dispatch(3) won''t block.'
     sha256: b2699dcd4127f3c0e5471bf1b6046a1f95ad08568303778765856d86d8d21266
     text: >-
-      poll reports the descriptor as ready if and only if a dispatch would not have to wait.
+      The poll system call reports the descriptor as ready if and only if a dispatch would not have
+      to wait.
   - id: cmap_fd_get.not_the_handle
     place: 'DESCRIPTION'
     sentence: 'The handle argument ... the CMAP library.'

@@ -36,7 +36,7 @@ clauses:
     sha256: c888bc407a6f49f867dd1963b5c74d3e96cf46af9dce8d12ea397b202a0899e9
     text: >-
       No callback runs after its connection is finalized. If a callback finalizes its own
-      connection, it is the last one to run.
+      connection, no further callbacks run.
   - shared: returns_or_error
   - id: cmap_finalize.bad_handle
     place: 'RETURN VALUE'

@@ -92,8 +92,8 @@ clauses:
     sentence: 'value is pointer ... existence of key).'
     sha256: 710de858d00939c656e6a0f5d9338effbab892ae40f670463925fbec2a66e412
     text: >-
-      The buffer may be null. cmap_get then stores only the length and the type, each if its pointer
-      is not null. If all three are null, the call only reports whether the key exists.
+      The buffer may be null. cmap_get then stores only the length and the type, skipping any null
+      pointer. If all three pointers are null, the call only reports whether the key exists.
   - id: cmap_get.length_checked
     place: 'DESCRIPTION, value'
     sentence: 'If value is ... checked against *value_len.'
@@ -112,7 +112,7 @@ clauses:
     sentence: 'After successful copy ... value in map.'
     sha256: f8994ca5ee2077fd48278167848fea6c46febb8bb6169a7306b25b4361ecb8d6
     text: >-
-      The function returns the type, length and bytes that the key has in the map.
+      The function returns the type, length and bytes of the value stored in the map.
   - id: cmap_get.type
     place: 'DESCRIPTION, type'
     sentence: 'Parameter type is ... after successful return.'

@@ -34,7 +34,7 @@ clauses:
     sentence: 'Each application uses ... identify the connection.'
     sha256: 1c0eed9ee5f5203b2cd9f2dcba1aaaf6cee470cc0236780e525d6489b5cddc7d
     text: >-
-      No two open connections have the same handle. A handle serves only the trackers of its own
+      No two open connections have the same handle. A handle applies only to the trackers of its own
       connection.
   - id: cmap_initialize.handle_used
     place: 'DESCRIPTION, handle'

@@ -31,7 +31,7 @@ clauses:
     sentence: 'iter_handle argument is ... by cmap_iter_init(3) function.'
     sha256: 0d9db185afeba51ebfbd5f4f912219a9a7e83f3e5de571339519c2f6ebbc0875
     text: >-
-      The iterator handle is one that cmap_iter_init returned on this connection.
+      The iterator handle must have been returned by cmap_iter_init on this connection.
   - shared: returns
   - shared: errors
   - id: cmap_iter_finalize.errors.CS_ERR_BAD_HANDLE

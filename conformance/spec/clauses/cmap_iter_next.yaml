@@ -31,15 +31,16 @@ clauses:
     sentence: 'iter_handle argument is ... by cmap_iter_init(3) function.'
     sha256: 0d9db185afeba51ebfbd5f4f912219a9a7e83f3e5de571339519c2f6ebbc0875
     text: >-
-      The iterator handle is one that cmap_iter_init returned on this connection. Iterators do not
-      affect each other.
+      The iterator handle must have been returned by cmap_iter_init on this connection. Iterators do
+      not affect each other.
   - id: cmap_iter_next.key_name
     place: 'DESCRIPTION, key_name'
     sentence: 'Following key name ... CMAP_KEYNAME_MAXLEN (currently 255).'
     sha256: 14d83c73b3db2abe3b9ce99a40a66f41e77d7b011b1e886ee76ff6fa358c00b1
     text: >-
       The function writes the name of the key into the caller's buffer. The name has at most
-      CMAP_KEYNAME_MAXLEN (255) characters. Only the header says that it is NUL-terminated.
+      CMAP_KEYNAME_MAXLEN (255) characters. Only the header file says that the name is
+      NUL-terminated.
   - id: cmap_iter_next.value_len
     place: 'DESCRIPTION, value_len'
     sentence: 'value_len is pointer ... can be NULL.'
@@ -52,8 +53,8 @@ clauses:
     sentence: 'type is also ... in cmap_get(3) function).'
     sha256: 90e872a589df637f8bc3c8e6f63c21c4e45fb3bf8b51768397b28d4e06030ae0
     text: >-
-      The function sets *type to the type of the key's value, which is one of the types of cmap_get.
-      The pointer may be null, which does not affect the rest of the call.
+      The function sets *type to the type of the key's value, which is one of the types listed for
+      cmap_get. The pointer may be null, which does not affect the rest of the call.
   - shared: returns
   - id: cmap_iter_next.no_sections
     place: 'RETURN VALUE'

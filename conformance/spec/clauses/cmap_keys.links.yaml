@@ -131,7 +131,7 @@ clauses:
     sha256: e29c0ed60cc6f08ec6b9cc0194a0199a7663eaafffb21ffeaa68dc9b20c6c801
     judged_as: [cmap_keys.stats.ipcs]
     text: >-
-      One key counts the open connections, and one the closed ones.
+      One key counts the open connections, and another counts the closed connections.
   - id: cmap_keys.stats.connection
     place: 'STATS KEYS, stats.ipcs.ID'
     sentence: 'stats.ipcs.ID.* Each IPC ... a unique ID.'

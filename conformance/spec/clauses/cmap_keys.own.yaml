@@ -21,7 +21,7 @@ clauses:
     sentence: 'config_version Config version of the member node.'
     sha256: 6aeb1f9f333a3b072f609f6c4bc7728f24d1baad31dbdd801ddfb4fc79a0f834
     text: >-
-      The node's own entry under runtime.members follows totem.config_version.
+      The node's own entry under runtime.members is updated when totem.config_version changes.
   - id: cmap_keys.runtime.force_gather
     place: 'ICMAP KEYS, runtime.force_gather'
     sentence: 'runtime.force_gather Set to ... the GATHER state.'

@@ -166,7 +166,7 @@ clauses:
         sentence: 'stats.schedmiss.<n>.* If corosync ... under this key.'
         sha256: 0f96cc5ed2fd3c0fbb0a9cffb0b35297e2248d525fbe4fd37b417ccf9e891ce8
         text: >-
-          If the daemon was not scheduled in time, an entry records that.
+          If the daemon was not scheduled in time, an entry records the pause.
       - id: cmap_keys.stats.schedmiss.ten
         sentence: 'There can be ... will be removed.'
         sha256: 2cd942b8ce302e35acafbafa625ec5ce4f56e1ef648fd9d88922a3c255922140

@@ -132,8 +132,8 @@ clauses:
       cmap_set.types.uint64, cmap_set.types.float, cmap_set.types.double, cmap_set.types.string,
       cmap_set.types.binary]
     text: >-
-      The type is one of the twelve that the manual page lists. For any other number, the page
-      offers only its general list of errors.
+      The type is one of the twelve that the manual page lists. For any other number, the page does
+      not name a specific error.
   - shared: integer_types
     text: >-
       With this type, the function stores $integer ($size).

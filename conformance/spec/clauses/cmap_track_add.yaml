@@ -30,7 +30,8 @@ clauses:
     sentence: 'One CMAP connection ... key multiple times.'
     sha256: 22e6ffa6f66fc1a76e4d283d872516b8248282335b4511e0f68bb47c7b8d6eab
     text: >-
-      One connection can track more than one key. Each tracker is notified of its own key.
+      One connection can track more than one key. Each tracker is notified of changes to its own
+      key.
   - id: cmap_track_add.several_times
     place: 'DESCRIPTION'
     sentence: 'One CMAP connection ... key multiple times.'
@@ -197,8 +198,8 @@ clauses:
     sha256: e8492e7a3c0b0c5574f5360c926e32375652ab1bc6abb061a8af5f1b5a719c74
     judged_as: [cmap_track_add.callback.new_value, cmap_track_add.callback.old_value]
     text: >-
-      A value that is set has one of the types of cmap_get, the length that it has in the map, and a
-      pointer to its data.
+      A value that is set has one of the types listed for cmap_get, the same length as in the map,
+      and a pointer to its data.
   - id: cmap_track_add.callback.storage
     place: 'DESCRIPTION, struct cmap_notify_value'
     sentence: 'Data storage is ... to free it.'

@@ -31,8 +31,8 @@ clauses:
     sha256: 96655f58ecdd693b95bb5c8cfc55cbd6612440497561861673e22663e1d7c151
     judged_as: [cmap_track_delete.bad_handle, cmap_track_delete.removes]
     text: >-
-      The track handle is one that cmap_track_add returned. (The manual page calls it an iterator
-      handle.)
+      The track handle must have been returned by cmap_track_add. (The manual page calls it an
+      iterator handle.)
   - shared: returns
   - id: cmap_track_delete.bad_handle
     place: 'RETURN VALUE'

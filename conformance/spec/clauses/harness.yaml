@@ -3,4 +3,4 @@ clauses:
   - id: harness.trace
     place: docs/reference/traces.md
     text: >-
-      Every trace is well formed, follows its plan step by step and has an ending.
+      Every trace is well formed, follows its plan step by step and records how the run ended.

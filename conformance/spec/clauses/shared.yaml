@@ -25,7 +25,7 @@ handle:
     sentence: 'The handle argument ... calling cmap_initialize(3) function.'
     sha256: 1c0073b0ae90f5bc8ae55527d847e6fae5c84a19073d2afca972b369b960fd34
     text: >-
-      The handle is one that cmap_initialize returned.
+      The handle must have been returned by cmap_initialize.
 # The page gives the text.
 integer_types:
   - id: $page.types.int8
@@ -125,7 +125,7 @@ errors:
     sentence: 'CS_ERR_LIBRARY The ... failed'
     sha256: 0d9e63c1fb7c1d7b7c91f150bbb51f96170d2e737aa8c8b1f55499264ba7dc0b
     text: >-
-      The connection is broken because the service is gone, or the library cannot connect.
+      Either the service is gone and the connection is broken, or the library cannot connect.
   - id: $page.errors.CS_ERR_INTERRUPT
     fails_in: own cases
     place: 'list of errors, CS_ERR_INTERRUPT'

@@ -5,8 +5,8 @@ clauses:
   - id: undocumented.dispatch_one.callbacks
     place: cmap_dispatch(3), CS_DISPATCH_ONE
     text: >-
-      How many callbacks CS_DISPATCH_ONE runs if several are pending. The manual page says at least
-      one.
+      How many callbacks CS_DISPATCH_ONE runs if several are pending. The manual page says "at least
+      one".
   - id: undocumented.dispatch_all.caused_by_callbacks
     place: cmap_dispatch(3), CS_DISPATCH_ALL
     text: >-
@@ -39,11 +39,11 @@ clauses:
   - id: undocumented.track_add.null_key
     place: cmap_track_add(3), key_name
     text: >-
-      What a tracker tracks if its key is NULL or empty.
+      Which keys are tracked if the key name is NULL or empty.
   - id: undocumented.track_add.empty_track_type
     place: cmap_track_add(3), track_type
     text: >-
-      Whether cmap_track_add accepts a mask that selects no kind of change.
+      Whether cmap_track_add accepts a mask that does not select any kind of change.
   - id: undocumented.track_add.long_key
     place: cmap_track_add(3), key_name
     text: >-
@@ -59,7 +59,7 @@ clauses:
   - id: undocumented.set.value_length
     place: cmap_set(3), value_len
     text: >-
-      What cmap_set does with a very long value, or one whose length does not fit its
+      What cmap_set does with a very long value, or with a value whose length does not match its
       type.
   - id: undocumented.adjust.not_an_integer
     place: cmap_inc(3), cmap_dec(3)
@@ -96,7 +96,7 @@ clauses:
   - id: undocumented.context_unset
     place: cmap_context_get(3)
     text: >-
-      The context of a connection before one is set.
+      The value of a connection's context before it is set.
   - id: undocumented.unknown_map
     place: cmap_initialize_map(3), map
     text: >-
@@ -150,13 +150,13 @@ clauses:
   - id: undocumented.process.descriptors
     place: every page
     text: >-
-      Whether the program's descriptors keep their flags, the library's descriptors are
-      close-on-exec, and its sockets to the service are non-blocking.
+      Whether the program's descriptors keep their flags, whether the library's descriptors are
+      close-on-exec, and whether its sockets to the service are non-blocking.
   - id: undocumented.process.settings
     place: every page
     text: >-
       Whether a call preserves the umask, the working directory, resource limits, the environment,
-      the locale, the seed of random(3) and the settings of its thread.
+      the locale, the seed of random(3) and the calling thread's settings.
   - id: undocumented.process.signal_in_wait
     place: every page
     text: >-
