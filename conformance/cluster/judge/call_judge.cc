@@ -40,7 +40,7 @@ class CallJudge : public EventJudge {
       if (!whole || caller.answered == caller.calls.size()) continue;
       const ClientCall& call = caller.calls[caller.answered];
       if (!caller.owes()) {
-        verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, "a part of " + Quoted(call.text()),
+        verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, "part of " + Quoted(call.text()),
                            "the call had not returned when the run ended");
       } else if (call.function == "sleep" || call.function.ends_with("_dispatch")) {
         verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "command.expected", Quoted(call.text()),

@@ -390,11 +390,11 @@ TEST(ClusterJudge, BlamesAProgramOnlyForItsOwnErrors) {
 TEST(ClusterJudge, GivesUpOnACommandThatIsMissing) {
   const std::string missing = "1 -1 step 0;1 0 output 0 0 : sh: 1: crm_mon: not found;";
   EXPECT_EQ(ProblemOf(missing + "1 0 status 0 0 1", "steps: [{run: crm_mon | grep x, prints: x}]"),
-            "\"crm_mon\" is not found on a; install the package pacemaker-cli-utils");
+            "\"crm_mon\" was not found on a; install the package pacemaker-cli-utils");
   EXPECT_EQ(ProblemOf(missing + "1 0 status 0 0 127", "steps: [{run: crm_mon, status: 127}]"), "");
   EXPECT_EQ(ProblemOf(missing + "1 0 status 0 0 0", "steps: [{run: crm_mon || true}]"), "");
   EXPECT_EQ(ProblemOf("1 -1 step 0;1 0 status 0 0 126", "steps: [{run: x}]"),
-            "\"x\" cannot start on a");
+            "\"x\" could not be executed on a");
 }
 
 TEST(ClusterJudge, CountsWhatADaemonRefuses) {

@@ -27,7 +27,7 @@ namespace {
 // Quotes only the first line of a command, because the run's last line repeats the remark.
 std::string TextForPartOfCommand(std::string_view command) {
   const std::string_view first = TakeTo(command, "\n");
-  return "a part of " + Quoted(std::string(first) + (command.empty() ? "" : " ..."));
+  return "part of " + Quoted(std::string(first) + (command.empty() ? "" : " ..."));
 }
 
 // Debian's package of a program that clusters often run. Empty: the program is not listed.
@@ -184,7 +184,7 @@ class CommandJudge : public EventJudge {
 
   void LeaveOutSbd(const ClusterEvent& event, const std::string& why) {
     commands_[{event.node, Source::kService, static_cast<size_t>(Service::kSbd)}].excused = true;
-    verdicts_.Remark(event, "stays out: " + why);
+    verdicts_.Remark(event, "stays out of the cluster: " + why);
   }
 
   // Excuses the node's programs for failing from now on. `unnoticed`: they may have noticed the
@@ -246,7 +246,7 @@ class CommandJudge : public EventJudge {
   }
 
   static std::string DescribeMissingProgram(const MissingProgram& missing) {
-    return Quoted(missing.name) + (missing.exists ? " cannot start" : " is not found");
+    return Quoted(missing.name) + (missing.exists ? " could not be executed" : " was not found");
   }
 
   void GiveUp(const Key& key, const MissingProgram& missing) {

@@ -185,7 +185,8 @@ class DaemonJudge : public EventJudge {
       }
     }
     if (step.has(StepRow::kReloadsSections) && !has_daemon) {
-      verdicts_.Remark(event, "corosync is not running there, so the reload only changes the file");
+      verdicts_.Remark(event,
+                       "corosync is not running on this node, so the reload only changes the file");
     }
   }
 

@@ -228,7 +228,7 @@ class GroupJudge {
     const bool is_settled = !synchronises && cluster_[event.node].synchronised == Phase::kReady;
     Find(event, is_settled ? "group.leave/settled" : "group.leave",
          "is notified that a process on " + NameOf(gone) +
-             " left the CPG group, but it was not a member",
+             " left the CPG group, but that process was not a member",
          gone);
   }
 
@@ -444,7 +444,8 @@ class GroupJudge {
           // The known defect adds a process after its end. One added earlier gets another id.
           const bool stayed = ended_.contains(process) && member->added[process] < ended_[process];
           Find(at, stayed ? "group.ghost/never-left" : "group.ghost/ended",
-               "still lists a process on " + NameOf(process) + " in the CPG group after it exited",
+               "still lists a process on " + NameOf(process) +
+                   " in the CPG group after that process exited",
                process);
         }
       }

@@ -136,7 +136,7 @@ class JoinJudge : public EventJudge {
                   "receives a message from {} that was not sent to this group");
     if (!joiner.view.contains(hears.process))
       find(joiner.left_at ? "group.leave/still-hears" : "group.whole/before-join",
-           "receives a message from {} while it is not a member itself");
+           "receives a message from {}, although the receiver is not a member");
     if (hears.message <= std::exchange(joiner.heard[hears.sender], hears.message))
       find("group.once/several", "receives a message from {} twice or out of order");
   }

@@ -96,7 +96,7 @@ class MembersJudge : public EventJudge {
           verdicts_.Find({now}, id, text, one.members | other.members);
         } else if (case_.rules.may_split.empty()) {
           verdicts_.Remark({now}, text);
-          verdicts_.Suspend(now, "quorum.split", rules_.may_split, "a part of quorum.split");
+          verdicts_.Suspend(now, "quorum.split", rules_.may_split, "part of quorum.split");
         } else {
           verdicts_.AddOnce({{now}, ev::Allowed{"quorum.split", text + "; " + rules_.may_split}});
         }
@@ -164,7 +164,7 @@ class MembersJudge : public EventJudge {
 
   void LeaveOutFinalQuorum() {
     verdicts_.Suspend(votes_changed_at_.value_or(0), "quorum.agreed,quorum.majority",
-                      rules_.may_split, "a part of the final quorum");
+                      rules_.may_split, "part of the final quorum");
   }
 
   void OnClusterEvent(const ClusterEvent& event) {
@@ -306,7 +306,7 @@ class MembersJudge : public EventJudge {
         AddListed(clauses, id, ",");
     }
     verdicts_.LeaveOut(at, NotJudgedReason::kPartial, clauses,
-                       knows_return ? "a part of the final state" : "the final state", why);
+                       knows_return ? "part of the final state" : "the final state", why);
   }
 
   // Such a knet drops each link soon after it has come up. The cluster may still form for a moment,
@@ -409,9 +409,9 @@ class MembersJudge : public EventJudge {
       verdicts_.FindIn(AnyNode::kBlockedDaemon, at, "daemon.hang/no-answer",
                        "corosync does not answer a CMAP client");
     } else if (*node.cmap != quorum.members) {
-      verdicts_.Find(
-          at, "members.cmap",
-          "runtime.members has " + trace_.NamesOf(*node.cmap) + ", quorum has " + members);
+      verdicts_.Find(at, "members.cmap",
+                     "runtime.members lists " + trace_.NamesOf(*node.cmap) +
+                         ", but the quorum service reports " + members);
     }
     if (node.answers && node.since < cluster_.looked_at()) JudgeAnswers(*node.answers, quorum);
     const int first = std::countr_zero(quorum.members);

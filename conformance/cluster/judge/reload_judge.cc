@@ -91,7 +91,7 @@ class ReloadJudge : public EventJudge {
     if (!whole || !is_owed_) return;
     verdicts_.Suspend(now, "reload.keys",
                       "no daemon accepted the whole of the last configuration, or a step set keys",
-                      "a part of reload.keys");
+                      "part of reload.keys");
   }
 
  private:
@@ -137,7 +137,7 @@ class ReloadJudge : public EventJudge {
     // reload, even a refused one may bring them up to date.
     if (key.starts_with(kRuntime) && NameOfSetting(key).starts_with("knet_ping_") &&
         has_reloaded_ && !cluster_.SettingsOf(at.node).contains(key.substr(kRuntime.size())))
-      return verdicts_.Remark(at, text + "; corosync computes it one reload late");
+      return verdicts_.Remark(at, text + "; corosync updates this key one reload late");
     const ConfigurationFile file(WithSections(cluster_.FileOf(at.node), bad_sections_));
     if (!after.empty() || key.starts_with("runtime.") || file.Keys().contains(key))
       return verdicts_.Find(at, "reload.keys/refused", text);
@@ -158,8 +158,8 @@ class ReloadJudge : public EventJudge {
         const std::string after_start = SettingIn(restarted, key, "missing");
         if (after_reload == after_start) continue;
         const std::string text =
-            fmt::format("{} is {} after the reload, but {} after a start with that file", key,
-                        after_reload, after_start);
+            fmt::format("{} is {} after the reload, but {} when corosync starts with the same file",
+                        key, after_reload, after_start);
         const Habit habit = KnownReloadDifference(key, keys, restarted);
         if (habit == Habit::kNone) {
           verdicts_.Find(reloaded, "reload.keys/" + key.substr(0, key.find('.')), text);

@@ -126,8 +126,8 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
     AddIfNew(name.substr(0, name.find('#')) + " on " + node, failed);
   if (!failed.empty()) {
     notes.push_back("the CIB's status has a fail count for " + Few(failed, 4) +
-                    "; the simulation treats it as new, but ignores the failed operation and its "
-                    "on-fail setting");
+                    "; the simulation counts these failures as if they had just happened, but "
+                    "ignores the failed operation and its on-fail setting");
   }
   if (!left_out.empty()) {
     notes.push_back("the simulation ignores " + Few(left_out, 4) +

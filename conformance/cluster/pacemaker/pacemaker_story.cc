@@ -48,7 +48,7 @@ std::string CauseOfPowerOff(const ClusterTrace& trace, const ev::Power& power) {
     case PowerCause::kPowerOff:
       return "powered off locally by " + power.program;
     case PowerCause::kCrash:
-      return "kernel crash triggered by " + power.program;
+      return "brought down by a kernel crash that " + power.program + " triggered";
     default:
       return "reset by the plan";
   }
@@ -73,7 +73,7 @@ std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEv
     });
     return EndWantedFencings(trace, ~NodeSet{0},
                              are_back && end->rest == Rest::kAtRest
-                                 ? "that node is a member, and pacemaker is idle again"
+                                 ? "the target is a cluster member, and pacemaker is idle again"
                                  : "pacemaker logged no reason before the run ended");
   }
   if (event.node == kNoNode) return {};
@@ -124,7 +124,8 @@ std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEv
     }
     case EventKind::kOperationFails: {
       const auto& [operation, instance, result, id] = event.As<ev::OperationFails>();
-      return fmt::format("the {} of {} on {} returns: {}", operation, instance, node, result);
+      return fmt::format("the {} operation of {} on {} returns: {}", operation, instance, node,
+                         result);
     }
     default:
       return {};

@@ -326,8 +326,8 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
   if (std::ranges::any_of(plan.resources,
                           [](auto& one) { return MethodOfFenceAgent(one.agent) == "storage"; })) {
     notes.push_back(
-        fmt::format("only resources with these agents are assumed to need the shared storage, and "
-                    "therefore fail on a node that is fenced from it: {}",
+        fmt::format("when a node is fenced from the shared storage, only resources with these "
+                    "agents are assumed to fail: {}",
                     fmt::join(kAgentsOfStorage, ", ")));
   }
   if (const auto rules = cib.root.All("expression", "attribute", "#is_dc"); !rules.empty()) {

@@ -172,7 +172,8 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
     }
     rules.device_poll = timeout / 2 * kMillisecond;
   }
-  if (has("two_node") && nodes == 2) rules.may_split = "two_node relies on fencing to resolve this";
+  if (has("two_node") && nodes == 2)
+    rules.may_split = "two_node relies on fencing to resolve a split brain";
   if (has("last_man_standing") && !rules.waits_for_all) {
     rules.may_split = "votequorum(5) requires wait_for_all with last_man_standing";
   }

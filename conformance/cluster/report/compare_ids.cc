@@ -171,7 +171,8 @@ std::string FormatBothCounts(const RecordedTarget& build, const RecordedTarget& 
     if (ids.size() == 1) continue;
     const ClauseRuns own = RunsOfClause(build, clause);
     const ClauseRuns other = RunsOfClause(reference, clause);
-    add(fmt::format("all of {}", clause), {own.judged, own.failing}, {other.judged, other.failing});
+    add(fmt::format("any finding of {}", clause), {own.judged, own.failing},
+        {other.judged, other.failing});
   }
   if (clauses.empty()) {
     text = fmt::format("findings: in 0 of {}, and in 0 of {} on the reference\n",

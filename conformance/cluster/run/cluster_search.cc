@@ -159,8 +159,8 @@ class Searcher {
     if (!trace) {
       const std::string lines(TraceIn(result));
       ReportUnjudgedRun(number, lines, result.substr(std::min(lines.size() + 1, result.size())));
-      results_.problem = std::to_string(++unjudged_) +
-                         " more could not be judged: " + result.substr(0, result.find('\n'));
+      results_.problem = Count(++unjudged_, "more run") +
+                         " could not be judged: " + result.substr(0, result.find('\n'));
       // Stop if none of the first runs can be judged: the build or the plan probably never works.
       constexpr int64_t kEnough = 3;
       return !settings_.stops_at_problem && (results_.cases > 0 || unjudged_ < kEnough);

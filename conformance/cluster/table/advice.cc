@@ -22,7 +22,7 @@ std::string AdviceWhetherToAct(const FailureRow& row, const PlannedRow& planned)
   if (!row.remedies.empty())
     return fmt::format("action needed: see {}", fmt::join(row.remedies, ", "));
   if (planned.steps.empty())
-    return "this happens even without a failure; check whether you intend it";
+    return "this happens even without a failure; check whether it is intended";
   if (!own.empty()) return own;
   return row.severity == Severity::kDegraded
              ? "after such a failure, the cluster needs an administrator to recover fully"
@@ -38,10 +38,10 @@ std::string WhoseDefect(const std::string& id, const FailureRow& row) {
            std::ranges::any_of(globs, [&](const char* glob) { return MatchesId(glob, id); });
   };
   if (is({"resource.once", "resource.nowhere/blocked", "program.exit/pacemakerd"}))
-    return "this is most likely a defect of pacemaker rather than of your configuration";
+    return "this is most likely a defect in pacemaker rather than in your configuration";
   if (is({"resource.nowhere/unstable", "members.*", "quorum.*", "group.*", "daemon.*", "links.*"}))
-    return "this is most likely a defect of corosync on partly working links rather than of your "
-           "configuration";
+    return "this is most likely a defect in corosync's handling of partly working links rather "
+           "than in your configuration";
   return "no configuration change is known to fix this finding";
 }
 

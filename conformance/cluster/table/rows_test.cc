@@ -80,7 +80,7 @@ TEST(TableRows, BlameNoSingleSwitchForSeveralLinks) {
 TEST(TableRows, SayWhoseDefectAFindingOnAPartialLinkIs) {
   const auto blames = [](const std::string& id, const std::string& program) {
     const FailureRow row = {.severity = Severity::kFinding, .needs_strict = true};
-    return AdviceOn(row, {}, {id}).find("a defect of " + program) != std::string::npos;
+    return AdviceOn(row, {}, {id}).find("a defect in " + program) != std::string::npos;
   };
   EXPECT_TRUE(blames("resource.once/running", "pacemaker"));
   EXPECT_TRUE(blames("resource.nowhere/unstable", "corosync"));

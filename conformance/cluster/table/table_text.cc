@@ -294,7 +294,7 @@ std::string FormatRepeats(const FailureTable& table) {
   return fmt::format(
       "repeated {} with different timing ({}); each row shows its worst run{}", Count(rows, "row"),
       Count(runs, "extra run"),
-      has_short ? "; in some ok rows, only the first run lets the fenced node reboot" : "");
+      has_short ? "; in some ok rows, the fenced node is not rebooted in the extra runs" : "");
 }
 
 std::string LastLineOfTable(const FailureTable& table) {

@@ -91,7 +91,7 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
     case Verb::kJoin:
     case Verb::kLeave:
       if (!runs())
-        return Note(index_, ev::Remark{"has no corosync, so the step does nothing there"});
+        return Note(index_, ev::Remark{"is not running corosync, so the step does nothing there"});
       has_commands_ = true;
       return served_ ? group_members_.Take(step) : group_members_.Postpone(step);
     case Verb::kSay:

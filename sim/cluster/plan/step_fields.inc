@@ -24,7 +24,7 @@ FIELD(int, program, 0, Number("N", 1, INT32_MAX))               // from 1
 FIELD(std::string, sections, , Sections())
 FIELD(std::string, command, , Text("COMMAND", "a command"))
 FIELD(std::string, calls, , Calls())
-FIELD(std::string, prints, , Text("TEXT", "a text"))
+FIELD(std::string, prints, , Text("TEXT", "a string"))
 FIELD(int, status, -1, Number("N", 0, 255))  // -1: any
 FIELD(bool, loses_unsynced, false, Choice("word", kKeptOrLost))
 FIELD(bool, by_cpg_leave, false, Choice("way", kWaysToLeave))

@@ -51,9 +51,9 @@ void AddClusterRules(CommandLine& line) {
     line.Needs({"--faults"}, {"file"},
                "it selects the faults that are added after your plan's steps");
   if (is_for(kCheckClusters)) {
-    line.Excludes(
-        {"--reference"}, {"--bisect=mended"},
-        "that bisection must also count the findings that an unfixed reference build has");
+    line.Excludes({"--reference"}, {"--bisect=mended"},
+                  "this bisection must count all findings, including those that the reference "
+                  "build also has");
   }
   if (is_for(kCheckClusters | kSweepCluster | kFuzzClusters))
     line.Excludes({"--shrink-runs"}, {"--bisect"}, "a bisection does not shrink its findings");

@@ -116,13 +116,13 @@ class LinkJudge : public EventJudge {
         if (!HaveOtherKeys(node, other)) continue;
         verdicts_.Find(
             event, "links.crypto/key",
-            fmt::format("joins {}, which has a different key; their cipher and hash are {}",
+            fmt::format("joins {}, which has a different key; both use {} as their cipher and hash",
                         plan_.NameOf(index), node.crypto),
             Only(index));
         continue;
       }
       verdicts_.Find(event, "links.crypto",
-                     fmt::format("has the cipher and hash {}, but joins {}, which has {}",
+                     fmt::format("uses {} as its cipher and hash, but joins {}, which uses {}",
                                  node.crypto, plan_.NameOf(index), other.crypto),
                      Only(index));
     }

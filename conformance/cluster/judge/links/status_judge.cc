@@ -161,8 +161,8 @@ class StatusJudge : public EventJudge {
             ? "listed-twice"
             : "addresses";
     verdicts_.Find(event, std::string("links.status/") + how,
-                   fmt::format("for {}, corosync_cfg_get_node_addrs returns {}, for these links: "
-                               "{}; the nodelist has {}",
+                   fmt::format("for {}, corosync_cfg_get_node_addrs returns {} (links: {}), but "
+                               "the nodelist has these links: {}",
                                plan_.NameOf(answer.peer), Count(answer.count, "address"),
                                NumbersIn(named), NumbersIn(configured)),
                    Only(answer.peer));

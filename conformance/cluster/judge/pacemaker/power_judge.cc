@@ -138,7 +138,7 @@ class PowerJudge : public EventJudge {
   void ReportIfNodeWasHealthy(const ClusterEvent& event, int node, const std::string& how) {
     if (Has(suspects_ | ~working(), node)) return;
     if (!doubt_.empty())
-      verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "a part of fencing.healthy");
+      verdicts_.Suspend(event.at, "fencing.healthy", doubt_, "part of fencing.healthy");
     verdicts_.Find({event.at, node}, IdOfReset(event, "fencing.healthy"),
                    "is " + how + ", although it is healthy and can reach " +
                        (std::popcount(working()) == 1 ? "all remaining nodes" : "a majority"));

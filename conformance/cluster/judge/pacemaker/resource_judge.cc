@@ -194,7 +194,7 @@ class ResourceJudge : public EventJudge {
       if (cluster_[ends.first].lacks_storage) continue;  // the fencing node was itself fenced first
       fails = true;
       verdicts_.Find({at.at, ends.first}, "fencing.fails",
-                     fmt::format("still has to fence {}, after {}: {}", target,
+                     fmt::format("has not fenced {} after {}: {}", target,
                                  Count(failures.count, "failed attempt"), failures.why),
                      Only(ends.second));
     }
@@ -246,7 +246,9 @@ class ResourceJudge : public EventJudge {
     // Even a run without a failed operation needs the list of failures, because the status in the
     // user's CIB may already ban a resource.
     if (lacks_failures_ && !is_unstable_)
-      LeaveOutPlacement(at, "crm_simulate, crm_mon or cibadmin fails, so a ban would go unnoticed");
+      LeaveOutPlacement(at,
+                        "crm_simulate, crm_mon or cibadmin failed, so cmapsim cannot tell whether "
+                        "a resource is banned");
     // The missing resources, by the id and the sentence of their finding. An empty id is a remark.
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> missing;
     for (const PlannedResource& resource : PresentResources()) {

@@ -268,7 +268,7 @@ TEST(FailureTable, TellsWhatFollowsAWantedFencing) {
   EXPECT_EQ(RowOf(twice.Event(20, "a", ev::FenceDeclined{"so"})).course,
             "a does not fence b: so 2 times");
   EXPECT_EQ(RowOf(MadeUpCluster(wants).OfAll(80, ev::Rest())).course,
-            "a does not fence b: that node is a member, and pacemaker is idle again");
+            "a does not fence b: the target is a cluster member, and pacemaker is idle again");
   EXPECT_EQ(RowOf(wants.Ring(6, "a", true).OfAll(80, ev::Rest())).course,
             "a does not fence b: pacemaker logged no reason before the run ended");
 }

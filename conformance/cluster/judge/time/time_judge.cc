@@ -72,11 +72,12 @@ class TimeJudge : public EventJudge {
                         "the links are neither healthy nor cleanly partitioned");
     if (!has_judged_failover_)
       verdicts_.Suspend(0, "links.failover",
-                        "no link was cut while the cluster was stable, had a healthy spare link, "
-                        "and had timeouts that guarantee a failover");
+                        "it needs a link to be cut in a stable cluster that has a healthy spare "
+                        "link and timeouts that guarantee a failover");
     if (first_loss_ && !has_timed_loss_)
       verdicts_.Suspend(*first_loss_, "members.prompt",
-                        "no `kill`, `stop` or partition occurred by itself in a stable cluster");
+                        "it needs a `kill`, `stop` or partition in a stable cluster, with no other "
+                        "fault at the same time");
   }
 
  private:
@@ -151,7 +152,7 @@ class TimeJudge : public EventJudge {
       verdicts_.Suspend(now_, "quorum.stale", "the synchronisation waits for a quorum device");
     } else if (is_timing_key || AffectsLog(done) || done.effect == kSignalsDaemon ||
                done.effect == kStartsDaemon || done.effect == kUsesSockets) {
-      SuspendTimeClauses(SentenceOfEffect(done), "a part of the timing");
+      SuspendTimeClauses(SentenceOfEffect(done), "part of the timing");
     }
   }
 
@@ -385,8 +386,8 @@ class TimeJudge : public EventJudge {
                                   ? "members.prompt/listed-twice"
                                   : "members.prompt/death";
     verdicts_.Find({*notice.since + bound, node}, is_leave ? "members.prompt/leave" : death,
-                   fmt::format("has no new membership {} after losing {}{}", FormatTenths(bound),
-                               trace_.NamesOf(notice.lost & MembersOf(node)),
+                   fmt::format("has not formed a new membership {} after losing {}{}",
+                               FormatTenths(bound), trace_.NamesOf(notice.lost & MembersOf(node)),
                                is_leave ? ", which shut down cleanly" : ""),
                    notice.owing);
   }

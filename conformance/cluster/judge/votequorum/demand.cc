@@ -66,7 +66,7 @@ std::optional<RequiredQuorum> DemandOn(const Voting& voting, const MembershipFac
     }
     const auto nodes = std::ssize(voting.votes) - std::popcount(voting.unlisted);
     if (nodes > 2 || votes == 0 || may_wait) return std::nullopt;
-    return RequiredQuorum{true, "two_node", "two_node makes one vote enough"};
+    return RequiredQuorum{true, "two_node", "one vote is enough with two_node"};
   }
   if (features.tie_breaker && votes >= standing.least / 2) {
     return voting.has_one_vote_each() ? DemandOnTie(voting, standing) : std::nullopt;

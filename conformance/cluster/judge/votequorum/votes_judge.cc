@@ -55,7 +55,7 @@ class VotesJudge : public EventJudge {
   }
 
   void Suspend(TimeAndNode at, const std::string& why) {
-    verdicts_.Suspend(at.at, kClause, why, "a part of quorum.votes");
+    verdicts_.Suspend(at.at, kClause, why, "part of quorum.votes");
   }
 
   void OnStep(const ClusterEvent& event) {

@@ -626,7 +626,7 @@ constexpr RemedyRow kRemedyRows[] = {
     {"remedy.fence-race", "fencing.all-off", "all nodes off",
      "Two nodes fence each other at the same time. A random delay only makes this less likely. Set "
      "a fixed pcmk_delay_base for fencing the node that runs more resources, so that this node "
-     "wins the race. If that node dies, failover then takes longer by this delay.",
+     "wins the race. If that node dies, the delay adds to the failover time.",
      DiagnoseFenceRace},
     {"remedy.fence-loop", "fencing.loop", "a fence loop",
      "A fenced node reboots, cannot reach the other node, and fences it in turn. To make it wait "
@@ -646,17 +646,17 @@ constexpr RemedyRow kRemedyRows[] = {
      DiagnoseSecondLink},
     {"remedy.no-fencing", "resource.once,fencing.fails", "a duplicated or stopped resource",
      "stonith-enabled is false, or a node has no fence device. A resource can then run on two "
-     "nodes at once, or does not fail over. Set stonith-enabled=true, and add a device. Also "
-     "remove any node from the CIB that is not in corosync.conf, such as the node1 of a package's "
-     "default cluster, because pacemaker would wait until it is fenced.",
+     "nodes at once, or never fail over. Set stonith-enabled=true, and add a device. Also "
+     "remove any node from the CIB that is not in corosync.conf, such as node1 from the package's "
+     "default configuration, because pacemaker would wait until it is fenced.",
      DiagnoseNoFencing},
     {"remedy.host-list", "fencing.fails", "failed fencing",
      "pcmk_host_list or pcmk_host_map contains a name that is not a node of the cluster. Use the "
-     "node names from corosync.conf in both. In pcmk_host_map, the name or port that the device "
-     "uses for the node follows a colon.",
+     "node names from corosync.conf in both. Each entry of pcmk_host_map has the form NODE:PORT, "
+     "where PORT is the name or port that the device uses for the node.",
      DiagnoseHostList},
     {"remedy.leftover-ban", "resource.nowhere", "a stopped resource",
-     "A constraint cli-ban-* is left over from an earlier move or ban, and prevents a resource "
+     "A cli-ban-* constraint is left over from an earlier move or ban, and prevents a resource "
      "from running on the only remaining node. Remove the constraint.",
      DiagnoseLeftoverBan},
     {"remedy.only-ipmi", "fencing.fails", "failed fencing",

@@ -110,7 +110,7 @@ ErrorOr<RemedyTrial> RunTrial(const std::vector<TrialRun>& runs, const ClusterPl
 }
 
 void AddSecondRemedy(const Remedy& second, Remedy& remedy) {
-  remedy.cause += "; it also needs " + second.id + ": " + second.cause;
+  remedy.cause += "; you also need " + second.id + ": " + second.cause;
   for (const auto list : {&Remedy::pcs, &Remedy::crm, &Remedy::lines})
     std::ranges::copy(second.*list, std::back_inserter(remedy.*list));
 }
