@@ -350,7 +350,7 @@ std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
     if (change.target != target) {
       target = change.target;
       shown = 0;
-      text += fmt::format("\n{}: plans whose traces differ, before and now\n", target);
+      text += fmt::format("\n{}: plans whose traces differ (left: before, right: now)\n", target);
     }
     if (++shown > kShown) {
       ++left_out;

@@ -58,7 +58,7 @@ TEST(CompareTraces, ShowsTheFirstDifference) {
   EXPECT_EQ(text,
             "libcmap: /lib/libcmap.so.4 (sha256 ab12), the same in both\n"
             "\n"
-            "libcmap, simulated, shm: plans whose traces differ, before and now\n"
+            "libcmap, simulated, shm: plans whose traces differ (left: before, right: now)\n"
             "  a.yaml, from line 2\n"
             "    0 > 0 get      0 > 0 get\n"
             "    0 < 0 CS_OK  | 0 = crash SIGSEGV\n"

@@ -337,8 +337,9 @@ std::string PlanSchema() {
         WithDescription({{"enum", {"shm", "socket"}}}, "libqb's transport; shm by default.")},
        {"corosync", WithDescription(ReleaseSchema(), "The corosync version to simulate.")},
        {"horizon",
-        WithDescription(Ref("duration"),
-                        "The virtual time after which a run that only waits ends as a stall.")},
+        WithDescription(
+            Ref("duration"),
+            "The virtual time after which a run that is only waiting is reported as a stall.")},
        {"clock",
         Object(
             {{"reading",
@@ -405,14 +406,15 @@ std::string ExpectationsSchema() {
             texts,
             "The calls that fail, either anywhere or in a situation such as errno.in_request.")},
        {"errnos", WithDescription(texts, "The errnos of these calls; all by default.")},
-       {"caller", WithDescription(Json{{"enum", {"libqb", "libcmap"}}},
-                                  "With calls: the library that makes them; any by default.")},
+       {"caller",
+        WithDescription(Json{{"enum", {"libqb", "libcmap"}}},
+                        "Requires `calls`. The library that makes those calls; any by default.")},
        {"accept", WithDescription(texts, "The outcomes that are accepted.")},
-       {"in",
-        WithDescription(texts, "With calls: the functions in which the outcomes are accepted.")},
+       {"in", WithDescription(
+                  texts, "Requires `calls`. The functions in which the outcomes are accepted.")},
        {"after", WithDescription(texts,
-                                 "With calls: one of these must have occurred since the failed "
-                                 "call. Each is a function name or `wrong result`.")},
+                                 "Requires `calls`. One of these must have occurred since the "
+                                 "failed call. Each is a function name or `wrong result`.")},
        {"versions",
         WithDescription(
             {{"type", {"string", "number", "array"}}},

@@ -89,7 +89,7 @@ void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse
         returns, call.result,
         call.interrupts
             ? "the manual pages do not say that a signal handler may call the library"
-            : "the manual pages specify no error code for an errno that the call cannot return");
+            : "the injected errno cannot occur in practice, so no error code is specified for it");
   }
   if (dispatches) {
     const Clause* const listed =

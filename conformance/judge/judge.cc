@@ -111,7 +111,7 @@ void JudgeChangedArguments(const History& history, std::vector<Observation>& obs
            .outcome = "changed during the callback",
            .conformity = Conformity::kDeparts,
            .step = history.operations[moment.operation].step->id,
-           .detail = "the callback read different bytes at its end than at its start",
+           .detail = "the data passed to the callback was overwritten before the callback returned",
            .adds_to_outcome = true,
            .aspect = ObservationTopic::kCallback,
            .operation = static_cast<int32_t>(moment.operation.number())});

@@ -370,7 +370,8 @@ ErrorOr<ProgramSweepReport> SweepProgram(const Plan& plan,
     const Trial& trial = earlier.trial;
     const std::string state(DegradationOf(trial));
     if (!state.empty() && state != kWithLargeNodelist && !baseline->real_corosync)
-      return Error("--again: a finding needs a real cluster " + state + "; add --corosync");
+      return Error("--again: one of the findings occurs in a cluster " + state +
+                   ", which needs the real corosync; add --corosync");
     // With --again, the given plan already has its final signal, so MakeBaseline has tried no
     // changes. Treat a trial that only sets a key as a harmful change.
     if (trial.size() == 1 && trial.steps.size() == 1 && trial.steps[0].op == Op::kSet &&

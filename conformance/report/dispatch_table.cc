@@ -169,7 +169,7 @@ std::string FormatLegend(std::span<const ServiceCells> services, std::span<const
     AddListed(words, "known: a known departure", "; ");
   }
   if (any({}, &AreAllCasesForged))
-    AddListed(words, "*: only for an injected errno that cannot occur there", "; ");
+    AddListed(words, "*: seen only with an injected errno that cannot occur in practice", "; ");
   if (counted && any({}, [](const auto& cell) { return cell.unknown > 0; })) {
     AddListed(words, "?: cases with an unknown result", "; ");
   }

@@ -273,7 +273,8 @@ class Summary {
           "behaviour. To allow this, put `compatible: no` in your expectations file.\n";
     }
     out_ +=
-        "next: fix the first cause, or record intended behaviour in a file for --expectations: " +
+        "next: fix the first cause or, if the behaviour is intended, record it in an "
+        "--expectations file: " +
         check_.identity.command + " --update-expectations=new-expectations.yaml\n";
   }
 

@@ -386,9 +386,10 @@ TEST_F(Runs, SayIfAFindingNeedsEarlierCases) {
   const TargetReport report = Check();
   const Result& result = Shown(report);
   EXPECT_EQ(result.verdict, Verdict::kFail);
-  EXPECT_NE(result.detail.find("the failure needs earlier cases"), std::string::npos)
+  EXPECT_NE(result.detail.find("the failure depends on earlier cases"), std::string::npos)
       << result.detail;
-  EXPECT_NE(Read(result.plan).find("# note: the failure needs earlier cases"), std::string::npos);
+  EXPECT_NE(Read(result.plan).find("# note: the failure depends on earlier cases"),
+            std::string::npos);
 }
 
 TEST_F(Runs, ShowTheGeneratedPlanIfOnlyThatFailsAlone) {
@@ -738,7 +739,8 @@ TEST_F(Runs, CallAWrittenCaseThatStallsOnceFlakyOnlyInRealTime) {
   runs = 0;
   const Result once = Find(Check(), "test.written", "once");
   EXPECT_EQ(once.verdict, Verdict::kFail);
-  EXPECT_NE(once.detail.find("the failure needs earlier cases"), std::string::npos) << once.detail;
+  EXPECT_NE(once.detail.find("the failure depends on earlier cases"), std::string::npos)
+      << once.detail;
 }
 
 TEST_F(Runs, ReportWrittenCasesThatCannotRun) {

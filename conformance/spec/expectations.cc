@@ -374,7 +374,7 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
       const Expectation* const first = all.Find(expectation.clause, expectation.situation);
       if (first != nullptr && !first->NamesFault() && !expectation.NamesFault()) {
         return Error(AtPlace(file_name, node->line, node->column,
-                             "duplicate expectation for the clause and situation of line " +
+                             "duplicate expectation: same clause and situation as line " +
                                  std::to_string(first->line) +
                                  "; use one entry, and list all outcomes in \"accept\""));
       }

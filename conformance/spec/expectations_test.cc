@@ -153,9 +153,9 @@ TEST(ExpectationsTest, ASentenceStillNamesItsSituation) {
   EXPECT_EQ(SituationsIn("undocumented.dispatch_errno",
                          "ONE, an event pending, recv number 1 fails with EINTR"),
             "dispatch_cell(ONE.pending.recv.1.EINTR)");
-  EXPECT_EQ(
-      SituationsIn("cmap_set.returns", "sevral tasks"),
-      "e.yaml:3:43: unknown situation \"sevral tasks\"; cmapsim explain situations lists them");
+  EXPECT_EQ(SituationsIn("cmap_set.returns", "sevral tasks"),
+            "e.yaml:3:43: unknown situation \"sevral tasks\"; `cmapsim explain situations` lists "
+            "the valid ones");
 }
 
 TEST(ExpectationsTest, VersionsDecideWhichBuildsMustOrMayNotDepart) {

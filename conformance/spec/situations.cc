@@ -130,9 +130,9 @@ std::optional<std::string> ErrorInParameter(SituationParameter kind, std::string
 tl::unexpected<std::string> UnknownIdError(std::string_view text) {
   const std::vector<std::string_view> ids = SituationIds();
   const auto near = NearestWord(text, ids);
-  return Error(
-      "unknown situation " + Quoted(text) +
-      (near ? "; did you mean " + Quoted(*near) + "?" : "; cmapsim explain situations lists them"));
+  return Error("unknown situation " + Quoted(text) +
+               (near ? "; did you mean " + Quoted(*near) + "?"
+                     : "; `cmapsim explain situations` lists the valid ones"));
 }
 
 }  // namespace

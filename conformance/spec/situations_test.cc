@@ -53,9 +53,9 @@ TEST(SituationTest, ExplainsMistakesAndSuggestsIds) {
   };
   EXPECT_EQ(error("handle.finalised"),
             "unknown situation \"handle.finalised\"; did you mean \"handle.finalized\"?");
-  EXPECT_EQ(
-      error("several tasks of one client"),
-      "unknown situation \"several tasks of one client\"; cmapsim explain situations lists them");
+  EXPECT_EQ(error("several tasks of one client"),
+            "unknown situation \"several tasks of one client\"; `cmapsim explain situations` lists "
+            "the valid ones");
   EXPECT_EQ(error("mode"), "situation \"mode\" needs a parameter: mode(MODE)");
   EXPECT_EQ(error("mode(ONE"), "situation \"mode(ONE\": missing \")\" at the end");
   EXPECT_EQ(error("mode(ON)"),

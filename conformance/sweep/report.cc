@@ -68,8 +68,8 @@ std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts
   if (counts.repeated > 0)
     text += "; " + Count(counts.repeated, "repeated point") + " skipped (see --every-point)";
   if (counts.ended_early > 0) {
-    text += "; no second fault was tried after " + Count(counts.ended_early, "first fault") +
-            ", because the run did not finish";
+    text += "; " + Count(counts.ended_early, "fault") +
+            " not paired with a second fault, because the run did not finish";
   }
   if (counts.of_one > 0)
     text += "; " + Count(counts.of_one, "finding") + " needed only one of the two faults";

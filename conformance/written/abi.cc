@@ -97,7 +97,7 @@ std::vector<WrittenCase> CompareAbi(const DynamicSymbols& symbols,
 }
 
 std::vector<WrittenCase> CheckAbi(const TargetInfo& target, const std::vector<std::string>& known) {
-  std::string why = "there is no library file to inspect with --driver";
+  std::string why = "with --driver, there is no library file to inspect";
   if (!target.is_driver) {
     const auto symbols = ReadDynamicSymbols(target.library);
     if (symbols) return CompareAbi(*symbols, target.lacking_functions, known);

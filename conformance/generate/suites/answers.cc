@@ -204,8 +204,7 @@ void AddAnswerProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "answers", TargetNeeds::kVirtualClock);
   const auto add_request = [&](std::string_view name, const std::string& function,
                                void (*write)(Script&)) {
-    add(name,
-        "the service replies to " + function + " late or with each error, or a system call fails",
+    add(name, function + " gets a late reply or an error reply, or one of its system calls fails",
         {function + ".returns"}, write);
   };
   add_request("set", "cmap_set", &InjectIntoRequestOnTrackedKey<&SetAny>);

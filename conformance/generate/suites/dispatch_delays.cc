@@ -57,7 +57,7 @@ void PollBeforeDispatch(Script& s) {
 
 void AddDelaySituations(std::vector<Property>& out) {
   AddForEachMode(out, "events-delayed", "events are delayed", CallbackClauses(), &EventsDelayed);
-  AddForEachMode(out, "replies-delayed", "the reply to a request is delayed until after its event",
+  AddForEachMode(out, "replies-delayed", "a reply arrives after the event that its request caused",
                  CallbackClauses({id::cmap_set_returns}), &RepliesDelayed);
   AddForEachMode(out, "accept-delayed", "the service is slow to accept the connection",
                  CallbackClauses({id::cmap_initialize_returns}), &AcceptDelayed);

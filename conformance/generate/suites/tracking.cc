@@ -156,7 +156,7 @@ void AddTrackingProperties(std::vector<Property>& out) {
   add("unchanged", "setting a key to its current value reports nothing",
       CallbackClauses({id::cmap_track_add_track_type_modify}), &SetUnchangedValues);
   add("combined",
-      "trackers with various masks report changes by typed setters, cmap_inc and cmap_dec",
+      "trackers with various masks report changes made by typed setters, cmap_inc and cmap_dec",
       CallbackClauses({id::cmap_track_add_several_times, id::cmap_track_add_several_keys}),
       &SeveralMasksAndChanges);
   add("deleted", "a deleted tracker reports no further events",

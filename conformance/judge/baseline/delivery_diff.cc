@@ -306,11 +306,11 @@ class Comparison {
     // baseline may lack callbacks that this run got sooner.
     if (baseline.cut) return;
     for (const Told& one : more) {
-      wrong_.push_back({"event doubled",
-                        NameOf(tracker) + " was notified once too often of " + TextOf(one, key)});
+      wrong_.push_back({"event doubled", NameOf(tracker) + " received an extra notification of " +
+                                             TextOf(one, key)});
     }
     if (lost.empty() && more.empty()) {
-      wrong_.push_back({"events disordered", NameOf(tracker) + " was notified of the changes of " +
+      wrong_.push_back({"events disordered", NameOf(tracker) + " was notified of the changes to " +
                                                  std::string(key) + " in a different order"});
     }
   }

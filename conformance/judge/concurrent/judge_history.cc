@@ -21,7 +21,8 @@ namespace {
 
 constexpr SituationId kInjected = SituationId::kFaultInCall;
 constexpr std::string_view kNoOrder = "no order explains it";  // the outcome
-constexpr char kNoOrderDetail[] = "the calls are not linearizable (no order explains it)";
+constexpr char kNoOrderDetail[] =
+    "the calls are not linearizable (outcome \"no order explains it\")";
 
 // Tells whether the call depends on a world or changes it. The history alone judges the other
 // calls.

@@ -89,7 +89,7 @@ std::string FormatDivergence(const ProgramOutcome& baseline, const ProgramOutcom
         "  Call numbers continue from the plan's step numbers, so they may differ between the "
         "runs.\n";
     if (before > 0) {
-      text += "  Both runs, with the line numbers in trace.txt:\n" +
+      text += "  Common to both runs (line numbers refer to trace.txt):\n" +
               Excerpt(std::span(lines).subspan(common - before, before), true);
     }
     text += "  This run continues with:\n" + Excerpt(std::span(lines).subspan(common), true) +

@@ -335,7 +335,7 @@ std::string FormatLibraryCauses(const std::vector<ProgramCause>& causes) {
   }
   const auto section = [](const std::string& whose, const std::string& lines) {
     if (lines.empty()) return lines;
-    return "defects of " + whose + ", which do not count against the program:\n" + lines;
+    return "defects in " + whose + ", which do not count against the program:\n" + lines;
   };
   return section("libcmap or libqb", of_libraries) + section("corosync's tools", of_tools);
 }

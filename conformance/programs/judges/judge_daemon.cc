@@ -77,7 +77,8 @@ class DaemonJudge {
     if (worked_ns < kLong + kTimesAsLong * usual_.CensusAt(INT64_MAX).worked_ns) return {};
     return ProgramFinding{
         FindingKind::kSpins,
-        "the program makes calls for " + RoundedToSeconds(worked_ns) + " without waiting", "busy"};
+        "the program keeps making calls for " + RoundedToSeconds(worked_ns) + " without waiting",
+        "busy"};
   }
 
   [[nodiscard]] MaybeFinding JudgeRetries() const {
@@ -104,14 +105,14 @@ class DaemonJudge {
         parts.push_back({outage.begin_ns + i * part_ns, outage.begin_ns + (i + 1) * part_ns});
       }
       if (const std::string tries = TextOfGrowingTries(parts, kMany); !tries.empty()) {
-        return found("the program tries to connect " + tries +
+        return found("the program retries at an increasing rate: it tries to connect " + tries +
                          " times in three successive periods of " + RoundedToSeconds(part_ns),
                      "tries");
       }
     }
     constexpr int64_t kSome = 9;
     if (const std::string tries = TextOfGrowingTries(outages, kSome); !tries.empty()) {
-      return found("the program tries to connect " + tries +
+      return found("the program retries at an increasing rate: it tries to connect " + tries +
                        " times in three successive outages of equal length",
                    "tries");
     }
@@ -244,7 +245,7 @@ class DaemonJudge {
         life_.events.lower_bound(signal_ns_ - kLastChanges) == life_.events.end() &&
         std::ranges::all_of(usual_.held,
                             [&](auto& one) { return life_.held.contains(one.first); })) {
-      return {"the program misses a change of a key that it tracks", "events"};
+      return {"the program misses a change to a key that it tracks", "events"};
     }
     return {};
   }

@@ -25,10 +25,10 @@ inline namespace programs {
 // From the worst to the least bad. Reports, file names and users' scripts contain the names.
 // clang-format off
 #define CMAPSIM_PROGRAM_FINDINGS(X)                                                                     \
-  X(kCrash,       "crash",             "The program is killed by a signal, or has a sanitizer report or an uncaught programming error.") \
+  X(kCrash,       "crash",             "The program is killed by a signal, triggers a sanitizer report, or has an uncaught programming error.") \
   X(kWrongAnswer, "wrong answer",      "The program keeps running or exits with 0, but its output is wrong, incomplete, repeated or stale.") \
-  X(kLostChange,  "lost change",       "The program does not set, delete or restore a key as it does without faults.") \
-  X(kEmptied,     "emptied file",      "The program fails, and leaves a file empty that has content after the run without faults.") \
+  X(kLostChange,  "lost change",       "The program fails to set, delete or restore a key, although it does so in the run without faults.") \
+  X(kEmptied,     "emptied file",      "The program fails and leaves a file empty; after the run without faults, the file has content.") \
   X(kUnexpected,  "not as expected",   "A run violates an --expect-* option, or fails --check.") \
   X(kStopped,     "silently stopped",  "The program stops reacting to changes, or exits early, without reporting an error.") \
   X(kNoRecovery,  "cannot recover",    "The program does not resume its work after the service is back.") \

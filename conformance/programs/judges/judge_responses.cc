@@ -188,7 +188,7 @@ class ResponseJudge {
     for (const auto& [line, count] : response.lines) {
       const int64_t expected = before.at(line);
       if (done_[line] <= expected) continue;
-      return WrongAnswer("the program reacts more than once to a single change of " + response.key +
+      return WrongAnswer("the program reacts more than once to a single change to " + response.key +
                              ": " + QuotedLine(line) + " occurs " + std::to_string(done_[line]) +
                              " times instead of " + std::to_string(expected),
                          "repeated", line);

@@ -150,7 +150,7 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   for (const std::string& line : added) {
     if (usual.contains(line) && of_map(line) &&
         CountOf(baseline.OutputLines(*unchanged), line) > 1) {
-      return found(line, " again, which is out of date");
+      return found(line, " again, although that value is out of date");
     }
   }
   return {};

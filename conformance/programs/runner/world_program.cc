@@ -113,7 +113,7 @@ std::string TextOfObstacle(SnapshotObstacle obstacle, const std::string& functio
     case kNeverThere:
       return "the program never reaches that point";
     case kNoFunction:
-      return "neither the program nor its libraries have a function " + function;
+      return "neither the program nor its libraries have a function named " + function;
     case kBegun:
       return "the program waits or connects before that point";
     case kChildren:

@@ -254,7 +254,7 @@ TEST(WorldProgram, LocatesOutputInARunFromMain) {
 
 TEST(WorldProgram, RunsFromMainIfNoLaterSnapshotIsPossible) {
   const std::vector<std::pair<std::string, std::string>> rows = {
-      {"NoSuchFunction", "have a function NoSuchFunction"},
+      {"NoSuchFunction", "have a function named NoSuchFunction"},
       {"NeverCalled", "never reaches that point"},
       {"AfterConnecting", "cannot be undone"}};
   for (const auto& [function, obstacle] : rows) {

@@ -202,10 +202,10 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
   if (std::none_of(usual.begin(), begin, of_map) && std::any_of(begin, usual.end(), of_map)) {
     const size_t same = CountOfSameLastLines(right, shown);
     if (same + head < right.size()) {
-      return WrongAnswer(
-          "the program shows " + QuotedLineFromEnd(shown, same) + " after changes of " + key +
-              ", but " + QuotedLineFromEnd(right, same) + " if it is started after those changes",
-          kOtherState, same < shown.size() ? shown[shown.size() - 1 - same] : "");
+      return WrongAnswer("the program shows " + QuotedLineFromEnd(shown, same) +
+                             " after changes to " + key + ", but a newly started instance shows " +
+                             QuotedLineFromEnd(right, same),
+                         kOtherState, same < shown.size() ? shown[shown.size() - 1 - same] : "");
     }
     const auto none = lines_of(fresh_none == nullptr ? "" : fresh_none->output);
     const size_t differs = CountOfSameLastLines(none, usual);
@@ -220,9 +220,9 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
     if (before.empty() || before != begun || then.empty() || then == now) return {};
     const auto [a, b] = std::ranges::mismatch(now, then);
     return WrongAnswer("the program's files or keys contain " +
-                           (a == now.end() ? "nothing" : QuotedLine(*a)) + " after changes of " +
-                           key + ", but " + (b == then.end() ? "nothing" : QuotedLine(*b)) +
-                           " if it is started after those changes",
+                           (a == now.end() ? "nothing" : QuotedLine(*a)) + " after changes to " +
+                           key + ", but those of a newly started instance contain " +
+                           (b == then.end() ? "nothing" : QuotedLine(*b)),
                        kOtherState);
   };
   const auto files_of = [&](const ProgramOutcome& one) {

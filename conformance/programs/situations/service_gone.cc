@@ -326,7 +326,7 @@ class GoneJudge {
     for (const std::string& line : lines) {
       const int64_t usual = CountOfShape(usual_, line);
       if (usual > CountOfShape(before, line) + 1 && 10 * CountOfShape(done_, line) >= 9 * usual) {
-        return found("continues with ", line);
+        return found("keeps producing ", line);
       }
       // A file marks a leader if its text says so, or if it is gone at the program's end.
       const bool is_mark = line.starts_with('/') || !usual_.contains(line);

@@ -113,9 +113,9 @@ void AddLostSignals(const Baseline& baseline, std::vector<Trial>& trials) {
 MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run, ProgramRunner& runner) {
   const int signal = LostSignal(trial);
-  const std::string when = " if " + SignalName(signal) +
-                           " arrives after it checks its flag but before it waits; use ppoll, "
-                           "signalfd, a self-pipe or a timeout";
+  const std::string when = "if " + SignalName(signal) +
+                           " arrives after the program checks its flag but before it waits, it ";
+  const std::string advice = "; use ppoll, signalfd, a self-pipe or a timeout";
   if (!IsListed(signal, baseline.survived)) {
     const bool paused = trial.faults.front().kind == FaultKind::kHostDelay;
     const Nanos until_ns =
@@ -123,7 +123,7 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
     if (run.end_ns < until_ns) return {};
     return ProgramFinding{
         FindingKind::kNoEnd,
-        "the program stays blocked until the next event, such as another signal," + when,
+        when + "stays blocked until the next event, such as another signal" + advice,
         "lost signal"};
   }
   if (run.ending != baseline.run.ending) return {};
@@ -136,8 +136,8 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
   if (!usual || usual->ending != run.ending) return {};
   const auto lacking = LinesOnlyIn(*usual, baseline.run, run, baseline);
   if (lacking.empty()) return {};
-  return ProgramFinding{FindingKind::kStopped,
-                        "the program " + TextOfOmission(baseline, lacking) + when, "lost signal"};
+  return ProgramFinding{FindingKind::kStopped, when + TextOfOmission(baseline, lacking) + advice,
+                        "lost signal"};
 }
 
 MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const ProgramOutcome& run,

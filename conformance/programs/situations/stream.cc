@@ -74,12 +74,12 @@ MaybeFinding JudgeStream(const Baseline& baseline, const Trial& trial, const Pro
   return ProgramFinding{
       FindingKind::kNoEnd,
       fmt::format(
-          "after {}, the program keeps running for the whole {} during which {} changes every {}{}",
-          LastSignalName(baseline.plan), FormatDuration(lasts_ns / kSecond * kSecond), key,
+          "after {}, the program does not exit as long as {} keeps changing (every {} for {}){}",
+          LastSignalName(baseline.plan), key,
           FormatDuration(TimeOf(trial.steps.back()) - TimeOf(trial.steps.rbegin()[1])),
-          starves
-              ? ": one cmap_dispatch does not return during that time; dispatch one event at a time"
-              : ""),
+          FormatDuration(lasts_ns / kSecond * kSecond),
+          starves ? ": it stays inside a single cmap_dispatch call; dispatch one event at a time"
+                  : ""),
       "stream"};
 }
 

@@ -17,7 +17,7 @@ inline namespace search {
 inline constexpr int kFindingsRunAlone = 3;
 // Why the plan of a finding does not show it.
 inline constexpr std::string_view kNeedsEarlierCases =
-    "the failure needs earlier cases: the plan does not reproduce it in a new process";
+    "the failure depends on earlier cases: the plan does not reproduce it in a new process";
 
 struct CheckContext {
   CheckContext(const RunnerOptions& given, std::vector<std::unique_ptr<Target>>& open)

@@ -89,14 +89,14 @@ std::string ObservationJudge::NoteOn(const Observation& seen) const {
   if (Excuses(*known, seen)) {
     if (!known->IsAbsentFrom(build_)) return {};
     if (IsBefore(build_.libqb, known->since_libqb))
-      return " (known only since libqb " + known->since_libqb + ")";
+      return " (a known departure, but only with libqb " + known->since_libqb + " or later)";
     return known->mended.empty() ? " (fixed in libqb " + known->mended_libqb + ")"
                                  : " (fixed in " + known->mended + ")";
   }
   if (seen.conformity != Conformity::kConforms || known->is_shipped || !known->IsRequiredOf(build_))
     return {};
-  return " (" + expectations_.target + " " + VersionWords(known->versions) +
-         " should have a known departure here, so the expectation is out of date)";
+  return " (the departure recorded for " + expectations_.target + " " +
+         VersionWords(known->versions) + " did not occur, so the expectation is out of date)";
 }
 
 SituationTally& TallyOf(const Situation& situation, std::vector<SituationTally>& tallies) {

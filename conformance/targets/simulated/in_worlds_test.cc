@@ -108,7 +108,7 @@ TEST_F(InWorlds, ALibraryWithARuntimeIsNotJudgedIfItCannotConnectThere) {
   ASSERT_NE(target, nullptr);
   const auto trace = target->Run(PlanOf(kBegin), TraceLevel::kApi);
   ASSERT_FALSE(trace) << *trace;
-  EXPECT_HAS(trace.error(), "fails to connect and finalize in a world");
+  EXPECT_HAS(trace.error(), "cmap_initialize or cmap_finalize fails in the simulation");
   EXPECT_TRUE(target->info().starts_threads);
   EXPECT_FALSE(OpenForTest(Transport::kShm)->info().starts_threads);
 }

@@ -133,7 +133,7 @@ ErrorOr<void> SimulatedTarget::TryConnection() {
     return event.mark == '<' && event.word == "CS_OK";
   };
   if (events && std::ranges::count_if(*events, succeeds) == std::ssize(plan.steps)) return {};
-  return Error("it fails to connect and finalize in a world");
+  return Error("cmap_initialize or cmap_finalize fails in the simulation");
 }
 
 }  // namespace targets

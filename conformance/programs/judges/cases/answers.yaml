@@ -67,7 +67,7 @@
   given: POLLER; 10s READ_FAILS
   breaks: prints limit 99
   keeps: 10s READS_7; prints limit 7
-- finds: wrong answer [value without a read] "limit 3" again, which is out of date
+- finds: wrong answer [value without a read] "limit 3" again, although that value is out of date
   given: POLLER; 10s READ_FAILS
   breaks: prints limit 3
   keeps: prints limit 3 (stale)

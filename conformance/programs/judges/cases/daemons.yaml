@@ -3,7 +3,7 @@
   given: DAEMON; 1m KILL
   breaks: 1m ends limit trace
   keeps: STAYS
-- finds: livelock [busy] makes calls for 3s without waiting
+- finds: livelock [busy] keeps making calls for 3s without waiting
   given: DAEMON; STAYS; 1m KILL
   breaks: 10m | processes worked=3000000000
   keeps: 10m | processes worked=2999999999
@@ -83,7 +83,7 @@
   keeps: [2m ASKS; both prints ready, COMPLAINS; both prints ready]
   unless:
     the plan may cause its requests: usual 1s BECOMES_7
-- finds: cannot recover [events] misses a change of a key that it tracks
+- finds: cannot recover [events] misses a change to a key that it tracks
   given: DAEMON; STAYS; 1m RESTART; usual 590s BECOMES_7; HEARS_7
   breaks: 2m JOINS
   keeps: 2m JOINS; 590s HEARS_7

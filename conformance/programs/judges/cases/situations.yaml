@@ -16,7 +16,7 @@
     it prints the line without a change: control(set@1h,cut@67m) prints limit 9
 
 # final_state.cc
-- finds: wrong answer [state] shows "limit 7" after changes of app.limit, but "limit 8"
+- finds: wrong answer [state] shows "limit 7" after changes to app.limit, but a newly started instance shows "limit 8"
   given: |
     WATCHED; 61m BECOMES_8
     control(uint32:7,signal@2h) prints limit 7; control(uint32:8,signal@2h) prints limit 8
@@ -38,7 +38,7 @@
   keeps: usual 1m step set by=peer key=app.mode value=string:"off"  # a name may be too long
   unless:
     it shows the text: prints mode part 0; control(string:"part,signal@2h) prints mode part 0
-- finds: wrong answer [state] contain "limit=7" after changes of app.limit, but "limit=8"
+- finds: wrong answer [state] contain "limit=7" after changes to app.limit, but those of a newly started instance contain "limit=8"
   given: |
     LASTING; 61m BECOMES_8; usual 1h BECOMES_7; file limit=7
     control(uint32:7,signal@2h) file limit=7; control(uint32:8,signal@2h) file limit=8
@@ -46,7 +46,7 @@
   keeps: [TRACKS; file limit=8, READS_3; file limit=7]
   unless:
     the file is a log: both file limit=3
-- finds: wrong answer [state] contain "app.mark uint8:1" after changes of app.limit
+- finds: wrong answer [state] contain "app.mark uint8:1" after changes to app.limit
   given: |
     WATCHED; 61m BECOMES_8; both 0 SETS_MARK; usual map app.mark uint8:1
     control(uint32:7,signal@2h) map app.mark uint8:1; control(uint32:8,signal@2h) map app.mark uint8:2
@@ -109,7 +109,7 @@
     control(signal@2h,set@35m) file time=7200 limit=2; first_number_varies time=0 limit=3
   breaks: control(signal@130m,kill@30m) file time=7800 limit=3
   keeps: control(signal@130m,kill@30m) file time=7200 limit=3  # the time shows that the value is old
-- finds: wrong answer [leader] continues with "runs a job", which is valid only while it holds the key app.owner
+- finds: wrong answer [leader] keeps producing "runs a job", which is valid only while it holds the key app.owner
   given: |
     LEADER; COMPLAINS; both prints runs a job; control(cut@35m) prints runs a job
     usual 3x0 prints runs a job; control(signal@2h) 4x0 prints runs a job
@@ -135,7 +135,7 @@
     it resigns in the same words: says error 2, stepping down
 
 # signals.cc
-- finds: no end after signal [lost signal] if SIGTERM arrives after it checks its flag
+- finds: no end after signal [lost signal] if SIGTERM arrives after the program checks its flag
   given: PAUSES; fault host.pause.delay delay=10m; 5m SIGTERM
   breaks: 140m ends exit 0
   keeps: 10m ends exit 0
@@ -145,7 +145,7 @@
     10m step set by=peer key=cmapsim.nobody value=uint8:1
   breaks: 10m ends exit 0
   keeps: 1m ends exit 0
-- finds: silently stopped [lost signal] does not print "reloaded" if SIGHUP arrives after it checks its flag
+- finds: silently stopped [lost signal] if SIGHUP arrives after the program checks its flag but before it waits, it does not print "reloaded"
   given: PAUSES; survives SIGHUP; fault host.pause.delay delay=10m; 5m step signal signal=SIGHUP
   breaks: control(signal@2h,signal@5m) prints reloaded
   keeps: control(signal@2h,signal@5m) 2h ends exit 0  # it ignores the signal
@@ -179,13 +179,13 @@
   keeps: [5s prints ready; ends exit 0, 1m prints gave up; ends exit 0, 1h ends until]
 
 # stream.cc
-- finds: no end after signal [stream] for the whole 5m during which app.limit changes every 1s
+- finds: no end after signal [stream] as long as app.limit keeps changing (every 1s for 5m)
   given: STREAM; control(signal@2h) 2h ends exit 0
   breaks: [2h 300x1s HEARS_7; 125m ends exit 0, 3h ends until]
   keeps: [2h 60x1s HEARS_7; 121m ends exit 0, 125m ends exit 0]
   unless:
     it also ends late without the changes: control(signal@2h) 123m ends exit 0
-- finds: no end after signal [stream] one cmap_dispatch does not return
+- finds: no end after signal [stream] stays inside a single cmap_dispatch call
   given: STREAM; 2h > 9 dispatch handle=h1; 300x1s HEARS_7; control(signal@2h) ends exit 0
   breaks: 125m < 9 CS_OK; ends exit 0
   keeps: 121m < 9 CS_OK; ends exit 0
