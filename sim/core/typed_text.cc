@@ -91,7 +91,7 @@ std::string PayloadProblem(ValueType type, std::string_view payload) {
   const bool repeats = FixedValueSize(type) == 0 && star != payload.npos &&
                        ParseNumber<uint64_t>(payload.substr(star + 1));
   if (repeats || payload.size() > kMaxValueSize) {
-    return "is too long, or repeats more than one byte; expected at most 16 MiB, such as "
+    return "is too long, or repeats a multi-byte pattern; expected at most 16 MiB, as in "
            "string:\"a\"*4096 or binary:61*512";
   }
   switch (type) {

@@ -41,15 +41,15 @@ CMAPSIM_FIELD(kBuffer, "buffer", step.buffer_size, OrNull(Number(0U, kMaxBufferS
 // `null` sets null_value_len.
 CMAPSIM_FIELD(kValueLen, "value_len", step.value_len, Number<uint64_t>(),
     step.value_len || step.null_value_len,
-    "null passes NULL. For get, a number sets *value_len before the call.")
-CMAPSIM_FIELD(kType, "type", step.null_type, Null(), step.null_type, "null passes NULL.")
+    "If null, pass NULL. For get, a number sets *value_len before the call.")
+CMAPSIM_FIELD(kType, "type", step.null_type, Null(), step.null_type, "If null, pass NULL.")
 CMAPSIM_FIELD(kTrack, "track", step.track, TrackMask(), true, "The kinds of changes to track.")
-CMAPSIM_FIELD(kNotify, "notify", step.null_notify, Null(), step.null_notify, "null passes NULL.")
+CMAPSIM_FIELD(kNotify, "notify", step.null_notify, Null(), step.null_notify, "If null, pass NULL.")
 CMAPSIM_FIELD(kContext, "context", step.context, Number<uint64_t>(), true, "")
 CMAPSIM_FIELD(kDuration, "duration", step.duration_ns, Duration(), true, "")
 CMAPSIM_FIELD(kTimeout, "timeout", step.duration_ns, Timeout(), true,
     "The timeout, in whole milliseconds.")
-CMAPSIM_FIELD(kOutput, "output", step.null_output, Null(), step.null_output, "null passes NULL.")
+CMAPSIM_FIELD(kOutput, "output", step.null_output, Null(), step.null_output, "If null, pass NULL.")
 CMAPSIM_FIELD(kOnCallback, "on_callback", step.on_callback, Own(), !step.on_callback.empty(),
     "The steps that the callback or signal handler executes.")
 CMAPSIM_FIELD(kTask, "task", step.task, Number(1, kMaxTask), true, "")

@@ -32,7 +32,7 @@ std::string TitleOfRunning(std::string_view thread, bool has_turn) {
 }
 
 std::string TitleOfWaiting(std::string_view thread, std::string_view call) {
-  return std::string(thread).append(" waits in ").append(call);
+  return std::string(thread).append(" is waiting in ").append(call);
 }
 
 std::string TitleOfLocking(std::string_view thread, std::string_view call,

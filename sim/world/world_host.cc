@@ -63,7 +63,7 @@ ErrorOr<std::string> DirectoryRemover::Start() {
   if (pid_ < 0) return refusal;
   std::array<char, 1024> text;
   const ssize_t size = TEMP_FAILURE_RETRY(recv(link_, text.data(), text.size(), 0));
-  if (size <= 0) return Error(std::string(kStarting) + ": it was killed");
+  if (size <= 0) return Error(std::string(kStarting) + ": the process was killed");
   const std::string said(text.data(), static_cast<size_t>(size));
   if (!said.starts_with('/')) return Error(said);
   return said;

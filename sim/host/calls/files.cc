@@ -101,7 +101,7 @@ bool IsVirtual(int directory, const char* path, VirtualPath& at) {
     VirtualFile* const file = g_host->descriptors().Find(directory);
     const auto* const open = file == nullptr ? nullptr : file->As<OpenDirectory>();
     if (open == nullptr || IsEmptyPath(path) || !at.Append(open->path()))
-      g_host->NeedWorld("a path from this descriptor");
+      g_host->NeedWorld("a path relative to this descriptor");
   } else if (IsEmptyPath(path) || path[0] != '/') {
     return false;
   }

@@ -61,7 +61,7 @@ int OpenSocket(VirtualHost& host, int domain, int type, int protocol) {
       (domain != AF_UNIX || (type & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) == SOCK_SEQPACKET))
     return OpenSilentSocket(host, domain, type);
   if (domain == AF_INET || domain == AF_INET6 || domain == AF_NETLINK)
-    host.NeedWorld("socket for a network");
+    host.NeedWorld("a network socket");
   if (domain != AF_UNIX) return -EAFNOSUPPORT;
   if (protocol != 0 && protocol != AF_UNIX) return -EPROTONOSUPPORT;
   switch (type & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) {
@@ -70,7 +70,7 @@ int OpenSocket(VirtualHost& host, int domain, int type, int protocol) {
     case SOCK_DGRAM:
       return host.descriptors().Open(std::make_unique<ServiceDatagrams>(host.service()), type);
     default:
-      host.NeedWorld("socket of this type");
+      host.NeedWorld("a socket of this type");
   }
 }
 

@@ -74,7 +74,7 @@ int JoinThread(VirtualHost& host, pthread_t thread, void** result, Deadline unti
 
 int CancelThread(VirtualHost& host, pthread_t thread) {
   ClientThread* const task = host.tasks().FindThread(thread);
-  if (task == &host.tasks().first()) host.NeedWorld("pthread_cancel of the first thread");
+  if (task == &host.tasks().first()) host.NeedWorld("pthread_cancel of the main thread");
   if (task != nullptr) task->is_cancelled = true;
   return task == nullptr ? ESRCH : 0;
 }
@@ -121,7 +121,7 @@ int pthread_create(pthread_t* out, const pthread_attr_t* attributes, void* (*sta
 
 void pthread_exit(void* result) {
   if (InClient() && g_host->RunningTask() == 0)
-    g_host->NeedWorld("pthread_exit in the first thread");
+    g_host->NeedWorld("pthread_exit in the main thread");
   if (InClient()) g_host->tasks().current().result = result;
   Real().pthread_exit(result);
   __builtin_unreachable();

@@ -356,7 +356,7 @@ std::optional<long> ServeDescriptorCall(VirtualHost& host, const RealSystemCall&
       PlainFile* const file = all.FindAs<PlainFile>(mapped);
       // Ask for a world, because nothing would unmap the file at the end of the fuzzer's input.
       if (file == nullptr || (file->entry() != nullptr && file->entry()->Is(S_IFREG)))
-        host.NeedWorld("mmap of a file in memory inside the C library");
+        host.NeedWorld("mmap of an in-memory file from inside the C library");
       return file->Map(PointerIn(a[0]), a[1], static_cast<int>(a[2]), static_cast<int>(a[3]), a[5]);
     }
     default:

@@ -25,8 +25,8 @@ std::string Remedy(const std::string& refusal) {
     return "allow user namespaces: sysctl kernel.unprivileged_userns_clone=1";
   }
   if (FirstLineOf("/proc/sys/kernel/apparmor_restrict_unprivileged_userns").starts_with('1')) {
-    return "let user namespaces have capabilities: "
-           "sysctl kernel.apparmor_restrict_unprivileged_userns=0";
+    return "allow capabilities in user namespaces: sysctl "
+           "kernel.apparmor_restrict_unprivileged_userns=0";
   }
   for (const char* kind : {"user", "mnt", "net", "pid"}) {
     const std::string limit = std::string("max_") + kind + "_namespaces";

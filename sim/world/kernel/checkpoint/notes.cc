@@ -26,7 +26,7 @@ void NoteInheritedDescriptors() {
     const struct stat status = StatusOfDescriptor(fd);
     // Files without a type, such as epoll instances, share one inode and cannot be told apart.
     if ((status.st_mode & S_IFMT) == 0 || state.inherited_count == state.inherited.size()) {
-      return NoteLastingObstacle("cmapsim inherited unsupported descriptors, or too many");
+      return NoteLastingObstacle("cmapsim inherited too many descriptors, or unsupported ones");
     }
     state.inherited[state.inherited_count++] = {fd, IdentityOf(status)};
   });
