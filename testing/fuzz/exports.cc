@@ -242,7 +242,7 @@ void cmapsim_fail(const char* file, int line, const char* message) {
 const char* cmapsim_get(const char* key) {
   const HarnessScope harness;
   if (RunningInput::Current() == nullptr)
-    Refuse("cmapsim_get works only in `run` and `settled` of a fuzz target");
+    Refuse("cmapsim_get can be called only from a fuzz target's `run` and `settled` functions");
   return Fuzzer::Current()->ValueOf(key);
 }
 

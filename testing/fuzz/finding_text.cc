@@ -57,8 +57,8 @@ std::string FindingText(std::string_view finding, std::string_view trace, const 
   return "\ncmapsim: " + std::string(finding) + "\nThe end of the trace:\n" + EndOfTrace(trace) +
          "The plan, for `cmapsim run --plan=FILE -- PROGRAM`:\n---\n" + FormatGeneratedPlan(plan) +
          comments +
-         (hangs_up ? "# With `cmapsim run`, a program notices the last kill of corosync only if "
-                     "you set `transport: shm`.\n"
+         (hangs_up ? "# With `cmapsim run`, the program detects the final `kill` step only if you "
+                     "set `transport: shm`.\n"
                    : "") +
          "...\n\n";
 }

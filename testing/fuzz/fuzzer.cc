@@ -102,8 +102,8 @@ Fuzzer& Fuzzer::Get(std::unique_ptr<Client> (*make_client)()) {
   if (current_ == nullptr) current_ = new Fuzzer(make_client());
   if (RunningInput::Current() != nullptr)
     Refuse(
-        "cmapsim_fuzz was called during an input; a fuzz target that is built with cmapsim-cc must "
-        "not define `main`");
+        "cmapsim_fuzz was called while an input was running; a fuzz target that is built with "
+        "cmapsim-cc must not define `main`");
   return *current_;
 }
 

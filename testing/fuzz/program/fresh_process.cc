@@ -146,8 +146,8 @@ void FreshProcess::CheckNewlyLoadedFiles() {
   for (const LoadedFile& file : NewlyLoadedFiles()) {
     ++files_;
     const std::string problem = "the program loaded " + std::string(file.path()) +
-                                " with dlopen during an input, and cmapsim cannot reset that "
-                                "library's variables between inputs";
+                                " with dlopen while an input was running, and cmapsim cannot reset "
+                                "that library's variables between inputs";
     if (MustBeRestored(file))
       Refuse(problem + "; add the library to the program's link line, after -Wl,--no-as-needed");
     Say("note: " + problem);

@@ -83,7 +83,7 @@ std::vector<std::string> SignsOfMissedCode() {
   if (!all.failed_start.view().empty() && !all.has_input_without_error) {
     const std::string peers(all.refused_peers.view());
     signs.push_back("the run without faults " + std::string(all.failed_start.view()) +
-                    ", and no change of keys avoided the error; " +
+                    ", and changing the keys did not help; " +
                     (peers.empty() ? "check the program's arguments, keys and files"
                                    : "these connections were refused: " + peers));
   }

@@ -74,7 +74,7 @@ class PropertySummary {
       std::cerr << "cmapsim: cases on the virtual host: " << hosted_cases_;
       if (needs_worlds()) std::cerr << "; in worlds: " << cases_ - hosted_cases_ << ", because " << why_worlds_;
       std::cerr << "\ncmapsim: faults injected in " << cases_ << (cases_ == 1 ? " case" : " cases")
-                << (cases_with_.empty() ? ": none" : ", with the number of cases for each:") << "\n";
+                << (cases_with_.empty() ? ": none" : " (number of cases per fault):") << "\n";
       for (const auto& one : cases_with_) std::cerr << "  " << one.first << " " << one.second << "\n";
     }
     Forget();

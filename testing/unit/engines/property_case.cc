@@ -35,9 +35,9 @@ BodyEnd RunCase(void (*body)(void* context), void* context) {
     return end;
   }
   const std::string remark =
-      "This case failed on the virtual host, but passed when it was rerun in a world. The two "
-      "switch threads at different points, so a unit test may not reproduce the failure. The trace "
-      "below is from the virtual host.";
+      "This case failed on the virtual host, but passed when it was rerun in a world. Thread "
+      "switches occur at different points in a world, so a unit test may not reproduce the "
+      "failure. The trace below is from the virtual host.";
   hosted->reports.insert(hosted->reports.begin(), {CMAPSIM_FAILED, "", 0, remark});
   return *std::move(hosted);
 }
