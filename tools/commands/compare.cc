@@ -54,9 +54,10 @@ ErrorOr<Files> FilesOfNewSearch(const Files& files) {
         is_like_first(file) && (taken.insert(shard->shard.index).second || has_other);
     if (is_old || file == files[0]) continue;
     if (!later.empty() && shard == nullptr) {
-      return Error(file->path + ": too many results: " + later[0]->path +
-                   " is not a shard of the same search as " + files[0]->path +
-                   "; pass exactly two searches, each as one file or as a set of shards");
+      return Error(
+          file->path + ": too many results: " + later[0]->path +
+          " is not a shard of the same search as " + files[0]->path +
+          "; pass the results of exactly two searches, each as one file or as a set of shards");
     }
     later.push_back(file);
   }

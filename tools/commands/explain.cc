@@ -129,8 +129,9 @@ std::string ListClusterClauses(const std::string& word) {
     text += std::string(clause.id) + ", a cluster clause\n  " + std::string(clause.promise) + "\n";
     if (clauses.size() > 1) continue;
     text += clause.when == JudgedWhen::kAtEnd
-                ? "  It is judged at the end, when the cluster has had time to recover.\n"
-                : "  It is judged even if the cluster does not recover.\n";
+                ? "  This clause is checked at the end of the run, when the cluster has had time "
+                  "to recover.\n"
+                : "  This clause is checked even if the cluster does not recover.\n";
     if (const Clause* const rule = SentenceOfId(word)) {
       text += "\n" + rule->page + ", " + rule->place + ": \"" + rule->sentence + "\"\n  " +
               rule->text + "\n";
@@ -144,7 +145,8 @@ std::string ListClusterClauses(const std::string& word) {
     }
     text += "\nto report only findings of this clause:\n  cmapsim cluster --clause=" +
             std::string(clause.id) +
-            " PLAN\nto accept them, in a plan:\n  allow: " + std::string(clause.id) + "\n";
+            " PLAN\nto accept them, add this to the plan:\n  allow: " + std::string(clause.id) +
+            "\n";
   }
   return WrapLines(text, kWidth);
 }

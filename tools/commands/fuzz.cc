@@ -76,7 +76,7 @@ class CorpusDirectory {
       head.erase(head.find_last_not_of(" \t") + 1);
       if (head.starts_with(kFormats) && head.substr(kFormats.size()) != kFormat) {
         return Error("--corpus: " + file + ": unsupported format " + Quoted(head) +
-                     "; expected format 1, so use a newer cmapsim or another directory");
+                     " (expected format 1); use a newer cmapsim or another directory");
       }
       const auto plan = ReadProgramPlan(file);
       if (!plan) return Error("--corpus: " + plan.error());
@@ -207,11 +207,11 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
   AddClusterRules(fuzz);
   fuzz.OnlyFor(kFuzzClusters);
   fuzz.AddOption("file", takes::kPlanOrFiles, options->cluster,
-                 "Your cluster: a cluster plan, or its corosync.conf, CIB and sbd settings "
-                 "(default: generate clusters)");
+                 "Cluster to test: a cluster plan, or the cluster's corosync.conf, CIB and sbd "
+                 "settings (default: generate clusters)");
   fuzz.AddOption("--faults", "GLOB,...", options->faults,
-                 "With your cluster: inject only the steps whose names match, such as 'cut,kill*' "
-                 "(default: *)");
+                 "If a cluster is given, inject only the steps whose names match, such as "
+                 "'cut,kill*' (default: *)");
   AddProgramOptions(fuzz, options->program);
   fuzz.AddOption("--corpus", takes::kDirectory, options->corpus,
                  "Run the cases in this directory first, and save cases with new coverage there");

@@ -236,8 +236,8 @@ Command AddReplay(CommandLine& line) {
   CommandLine& replay = line.AddSubcommand("replay", "Run a plan and print its trace and digest");
   AddPlanOptions(replay, options->run);
   replay.AddChoice("--level", {"host", "api"}, options->level,
-                   "Detail of the trace: api shows libcmap calls, and host adds interposed C "
-                   "library calls and thread switches (default: host)");
+                   "Level of detail in the trace: api shows libcmap calls, and host adds "
+                   "interposed C library calls and thread switches (default: host)");
   replay.AddOption("--expect", "ENDING|DIGEST", options->expect,
                    "Exit with 1 unless the run has this ending, such as finished or \"crash "
                    "SIGSEGV\", or its trace has this digest");

@@ -93,8 +93,8 @@ ErrorOr<int> Run(const CommandLine& line, const ReportOptions& options) {
       continue;
     }
     if (path.ends_with(".trace")) {
-      return Error(
-          path + ": not a cluster trace, or damaged; expected a file written by `cluster --trace`");
+      return Error(path +
+                   ": not a valid cluster trace; expected a file written by `cluster --trace`");
     }
     auto file = ReadResults(*text, path);
     if (!file) return Error(file.error());

@@ -319,7 +319,7 @@ Command AddRun(CommandLine& line) {
       "Plan with faults, initial keys, and the steps of other clients; - reads standard input");
   run.AddOption("--seed", "N", options->seed, "Random seed (default: the plan's seed)");
   run.AddOption("--trace", takes::kPath, options->trace,
-                "Write the trace to PATH, with interposed calls");
+                "Write the trace to PATH, including interposed calls");
   run.AddFlag("--nth", options->list_calls,
               "Number the interposed calls in the trace, for use as a fault's `nth`");
   run.AddRepeatable(

@@ -235,7 +235,7 @@ Command AddServe(CommandLine& line) {
       "--tell", "LINE", options->tell,
       "Send LINE to the control socket of a running service and print the answer; repeatable");
   serve.AddOption("command", "COMMAND ARG...", options->command,
-                  "Command, after --, to run together with the service in private namespaces");
+                  "After --: a command to run with the service, in private namespaces");
   DeclareServeRules(serve);
   serve.SetFooter(
       "With a command, the service stops when the command exits, and cmapsim returns its status.\n"

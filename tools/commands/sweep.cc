@@ -242,14 +242,14 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
                 "Also inject faults that a correct service never causes");
   sweep.OnlyFor(kSweepPlans | kSweepProgram);
   sweep.AddFlag("--pairs", options->of_program.pairs,
-                "Also inject two faults in one run, in every ordered pair");
+                "Also inject every ordered pair of faults, one pair per run");
   sweep.AddChoice(
       "--transport", {"shm", "socket", "both"}, options->of_program.transport,
       "libqb transport (default: both for plans; for a program, the one in --plan, or shm)");
-  sweep.AddFlag(
-      "--every-point", options->of_program.every_point,
-      "For programs, and plans with more than 100 steps: also test repeated fault points; for "
-      "daemons: inject all faults instead of a sample, but still skip repeated points");
+  sweep.AddFlag("--every-point", options->of_program.every_point,
+                "Also test repeated fault points, which are otherwise skipped for programs and for "
+                "plans with more than 100 steps. For daemons, inject all faults instead of a "
+                "sample, but still skip repeated points");
   sweep.AddOption("--expectations", takes::kInputFile,
                   options->of_program.program.expectations.file,
                   "Known findings of the target (default: those of corosync 3.1); for programs: "

@@ -83,7 +83,7 @@ int Run(CheckOptions& options) {
 
 int Main(int argc, char** argv) {
   StartCommand(argc > 0 ? argv[0] : "");
-  CommandLine line("Test runner of the Bazel rule cmap_conformance_test", "check");
+  CommandLine line("Test runner for the Bazel rule cmap_conformance_test", "check");
   line.SetForms({.usual = kCheckInTest});
   CheckOptions options;
   AddCheckOptions(line, options);

@@ -251,7 +251,7 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
       (simulated != nullptr && simulated->has_needed_world())) {
     return Error(simulated == nullptr
                      ? "--gdb: cannot debug a driver or a run in real time; debug a library in "
-                       "virtual time, or pass the plan's C program after --"
+                       "virtual time, or pass a C program generated from the plan after --"
                      : "--gdb: this library must run in a world; use --service=served and "
                        "--gdb=PLACE,process=client");
   }

@@ -111,7 +111,7 @@ int Main(int argc, char** argv) {
   auto words = CommandLineFromBazel(*bazel, argc, argv);
   if (!words) return FailWith(words.error());
   std::vector<char*> pointers = Pointers(*words);
-  CommandLine line("the program behind cmap_client_test", "client_test");
+  CommandLine line("Test runner for the Bazel rule cmap_client_test", "client_test");
   const std::string directory = bazel->FindingsDirectory();
   const Command commands[] = {AddSweep(line, directory), AddFuzz(line, directory)};
   const auto status = line.Parse(static_cast<int>(words->size()), pointers.data(), FailWith);

@@ -100,7 +100,7 @@ class ServiceLife {
     const State before = std::exchange(state_, StateAfter(step.action));
     if (state_ != before || !is_known_) return {};
     if (state_ == kRunning) return "the service was already running";
-    return state_ == kStopped ? "the service was already stopped" : "the service was dead";
+    return state_ == kStopped ? "the service was already stopped" : "the service was not running";
   }
 
  private:
@@ -268,8 +268,9 @@ PlanReview ReviewPlan(const Plan& plan, std::string_view trace, const PlanUse& u
   Notes never;
   for (const size_t i : NeverInjected(trace, plan.faults.size())) {
     if (plan.faults[i].optional) continue;
-    never.push_back("fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
-                    ", never injected: the run did not reach it, or it would change nothing");
+    never.push_back(
+        "fault " + std::to_string(i) + ", " + FaultName(plan.faults[i]) +
+        ", was never injected: the run did not reach it, or it would have had no effect");
   }
   const std::map<int64_t, std::string_view> results = ResultsOfOtherActors(trace);
   Notes failed;

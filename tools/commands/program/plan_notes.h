@@ -2,7 +2,7 @@
 // plan was written for.
 //
 //   for (const std::string& note : PlanNotes(plan, trace)) ...
-//   // "fault 0, service.reply.delay, never injected: the run did not reach it, ..."
+//   // "fault 0, service.reply.delay, was never injected: the run did not reach it, ..."
 //   // "step 2, set by a peer, failed: CS_ERR_ACCESS; ..."
 //   // "step 3, set by a peer, was never reached: the run ended before"
 //   // "`read_only` of app.a had no effect: ..."

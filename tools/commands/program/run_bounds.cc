@@ -32,15 +32,15 @@ std::string ExplainTimeBound(const RunBounds& bounds) {
     return "the program was still running at --until=" + until;
   const std::string when = bounds.until_by == TimeBoundSource::kPlan
                                ? "at the plan's horizon of " + until
-                               : "after " + until + ", the default of --until";
+                               : "after " + until + " (the default for --until)";
   return "the program was still running " + when +
-         "; set --until=DURATION to the time that it should run";
+         "; use --until=DURATION to set how long it should run";
 }
 
 std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
   if (run.ending.limit == RunLimit::kTrace) {
-    return "the trace is full at 64 MiB; --until=DURATION ends the run sooner, and without --trace "
-           "there is no such limit";
+    return "the trace reached its limit of 64 MiB; end the run sooner with --until=DURATION, or "
+           "omit --trace";
   }
   if (run.ending.limit == RunLimit::kOutput) {
     return "the program wrote more than " + FormatSize(bounds.output_limit) +
@@ -51,8 +51,9 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
            " processes or threads at the same time";
   }
   if (run.ending.limit == RunLimit::kCpuTime) {
-    return "the program computed for more than " + FormatDuration(bounds.cpu_limit_ns) +
-           " without a call; --cpu-limit=DURATION changes the limit, and 0 disables it";
+    return "the program used more than " + FormatDuration(bounds.cpu_limit_ns) +
+           " of CPU time without making a call; --cpu-limit=DURATION changes the limit, and 0 "
+           "disables it";
   }
   return "the run took more than " + FormatDuration(bounds.real_limit_ns) +
          " of real time, which does not necessarily indicate a defect; --real-limit=DURATION "
@@ -63,7 +64,8 @@ std::string ExplainKindOfEnding(const RunResult& run, const RunBounds& bounds, b
   if (HasEnding(run, EndingKind::kDeadlock) && ParseSignal(run.ending.waits_in))
     return "the program was stopped, and no process is left to send it SIGCONT";
   if (run.ending.signal == SIGKILL) {
-    return "the program was killed by itself, by one of its children, by the plan, or from outside";
+    return "the program was killed; the signal came from the program itself, one of its children, "
+           "the plan, or an external process";
   }
   if (HasEnding(run, EndingKind::kDeadlock)) {
     return has_plan ? "the program is blocked, and the plan has no more steps that could wake it "
@@ -94,8 +96,8 @@ void AddBoundOptions(CommandLine& run, BoundOptions& options) {
                 "End the run as a livelock after this many calls without a wait; 0 for no limit "
                 "(default: 20000000)");
   run.AddOption("--cpu-limit", "DURATION", options.cpu_limit,
-                "End the run when the program has computed this long without a call; 0 for no "
-                "limit (default: 1m)");
+                "End the run when the program uses this much CPU time without making a call; 0 for "
+                "no limit (default: 1m)");
   run.AddOption(
       "--real-limit", "DURATION", options.real_limit,
       "End the run after this much real time, with status 2; 0 for no limit (default: 10m; with "

@@ -173,8 +173,8 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   std::string problem = report->stopped() ? stopped : report->problem;
   if (problem.empty() && omits_plan) {
     problem =
-        "the findings of --again were found with a plan; give it with --plan, or name the "
-        "directory of one finding";
+        "the findings passed to --again were found with a plan; pass that plan with --plan, or "
+        "pass the directory of a single finding";
   }
   // With --transport, the user has selected the findings.
   if (problem.empty() && again->of_other_transport > 0 && options.transport == "both") {

@@ -81,7 +81,7 @@ ErrorOr<int> RunWrapper(TestProgram wrapper, Isolation& isolation) {
   unlink(path.c_str());
   if (!status || *status != 0 || has_tested) return status;
   return Error(wrapper.arguments.front() +
-               " exited with 0 when it was restarted, but no test program has run; use "
+               " exited with status 0 when it was restarted, but did not run a test program; use "
                "--env=CMAPSIM_TESTS=1 to start it only once");
 }
 

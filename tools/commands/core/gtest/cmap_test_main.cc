@@ -249,7 +249,7 @@ class TargetTests {
     if (IsBad(report)) return {TestEnd::kFailed, FailureText(report)};
     if (!report.problem.empty()) return {TestEnd::kNotJudged, "not complete: " + report.problem};
     if (!report.unprepared.empty())
-      return {TestEnd::kNotJudged, "not prepared: " + report.unprepared};
+      return {TestEnd::kNotJudged, "a case could not be prepared: " + report.unprepared};
     bool has_judged = has_judged_plan_;
     std::string why_not = "the test has no case for this target";
     std::string departures;

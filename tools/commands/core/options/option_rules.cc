@@ -30,7 +30,7 @@ void DeclarePlanRules(CommandLine& line) {
 }
 
 void DeclareConfigRule(CommandLine& line) {
-  line.Needs({"--config"}, {"--corosync"}, "it configures the real corosync");
+  line.Needs({"--config"}, {"--corosync"}, "only the real corosync reads a configuration file");
 }
 
 }  // namespace
@@ -60,8 +60,8 @@ void DeclareReplayRules(CommandLine& line) {
              "the client steps of a plan need corosync's default initial keys");
   DeclareConfigRule(line);
   line.Excludes({"--gdb"}, {"--driver", "--real-time"},
-                "gdb can only debug a library in virtual time; to debug the plan's C program, pass "
-                "it after --");
+                "gdb needs a library that runs in virtual time; to debug a C program generated "
+                "from the plan, pass that program after --");
   DeclarePlanRules(line);
 }
 
@@ -71,7 +71,7 @@ void DeclareReportRules(CommandLine& line) {
 }
 
 void DeclareRunRules(CommandLine& line) {
-  line.Needs({"--nth"}, {"--trace"}, "it numbers the calls in a trace");
+  line.Needs({"--nth"}, {"--trace"}, "the call numbers appear only in a trace");
   DeclareConfigRule(line);
   line.Excludes({"--gdb"}, {kWithTestProgram},
                 "use CMAPSIM_NO_FORK=1 gdb -ex 'handle SIGSYS noprint' --args PROGRAM");
@@ -98,7 +98,7 @@ void DeclareShrinkRules(CommandLine& line) {
 void DeclareSweepRules(CommandLine& line) {
   line.OnlyFor(kSweepPlans);
   line.Excludes({"--scenario"}, {"file"},
-                "the option selects from the built-in conformance scenarios");
+                "sweep either the built-in conformance scenarios or plan files");
   line.OnlyFor(kSweepProgram);
   line.Excludes(
       {"--transport=both"}, {kWithProgram},

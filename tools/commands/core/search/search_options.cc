@@ -75,8 +75,8 @@ constexpr OptionRow kOptionRows[] = {
                           ? "Repeat all --runs on this reference build, and report whether the two "
                             "builds differ"
                           : "Reference build; a finding in a generated plan counts only if it is "
-                            "less frequent in this build (default: the daemon of --baseline, or "
-                            "the installed one)");
+                            "less frequent in the reference build (default: the daemon of "
+                            "--baseline, or the installed one)");
      }},
     // `check` and `shrink` are missing here, because they already have this option for libraries.
     {kSweepCluster | kFuzzClusters | kRunCluster,
@@ -108,9 +108,9 @@ constexpr OptionRow kOptionRows[] = {
     {kChecks,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--cases", "N", o.runs,
-                      "Number of test cases per target (default: 10000 simulated and 750 live, "
-                      "plus up to 20% if evidence is missing); with --cluster, number of plans "
-                      "(default: 500, or 220 without udpu)")
+                      "Number of test cases per target (default: 10000 simulated and 750 live, and "
+                      "up to 20% more if there is too little evidence); with --cluster, number of "
+                      "plans (default: 500, or 220 without udpu)")
            .InRange(1, kMostRuns);
      }},
     {kFuzzers,

@@ -206,7 +206,7 @@ ErrorOr<LibraryFile> InspectLibrary(const std::string& path, bool versioned,
     return SystemError("library " + path);
   }
   if (!S_ISREG(status.st_mode))
-    return Error("library " + path + ": is not a file; expected a libcmap.so.4");
+    return Error("library " + path + ": not a regular file; expected a libcmap.so.4");
   const auto bytes = ReadWhole(path);
   if (!bytes) return Error("library " + path + ": cannot be read");
   if (const std::string wrong = WhyNotSharedLibrary(*bytes); !wrong.empty()) {

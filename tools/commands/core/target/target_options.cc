@@ -85,7 +85,7 @@ void WarnOnceOfUnknownCall(const std::string& call_without_row) {
 ErrorOr<void> CheckProgram(const std::string& path) {
   struct stat status = {};
   if (stat(path.c_str(), &status) != 0) return SystemError(path);
-  if (!S_ISREG(status.st_mode)) return Error(path + ": is not a file; expected an executable file");
+  if (!S_ISREG(status.st_mode)) return Error(path + ": not a regular file; expected an executable");
   if (access(path.c_str(), X_OK) != 0) return SystemError(path);
   return {};
 }
@@ -100,12 +100,12 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
                     "Test a language binding or another CMAP client through this driver program "
                     "(see docs/guides/porting.md)");
   command.AddOption("--corosync", takes::kDaemon, options.corosync,
-                    "Path of a corosync daemon, or of a build directory, whose libcmap is then "
-                    "tested too (default: the installed corosync)");
+                    "Path of a corosync daemon or build directory; a build directory's libcmap is "
+                    "also tested (default: the installed corosync)");
   command.AddOption("--corosync-library-dir", takes::kLibraryDirectory,
                     options.corosync_library_dir,
-                    "Library directory for the daemon; the client also uses a libqb from there "
-                    "(default: the system libraries)");
+                    "Library directory for the daemon; if it contains libqb, the client also uses "
+                    "that copy (default: the system libraries)");
   command.AddOption("--service-command", takes::kCommand, options.service_command,
                     "Shell command that starts another CMAP service instead of corosync; it must "
                     "listen under the name cmap");
@@ -167,10 +167,10 @@ ErrorOr<void> FindClient(const TargetOptions& options, TestSetup& setup) {
   std::string libqb = DirectoryWith(kLibqbFile, options.corosync_library_dir);
   if (libqb.empty()) {
     libqb = DirectoryInLibraryPath(kLibqbFile, IsOfSystem(path) ? "" : named);
-    if (!libqb.empty()) Inform("cmapsim: LD_LIBRARY_PATH: libqb in " + libqb);
+    if (!libqb.empty()) Inform("cmapsim: LD_LIBRARY_PATH selects the libqb in " + libqb);
   }
   if (options.library.empty() && !DirectoryInLibraryPath(kFilesOfClient[0], "").empty())
-    Inform("cmapsim: LD_LIBRARY_PATH: library " + path);
+    Inform("cmapsim: LD_LIBRARY_PATH selects the library " + path);
   auto library = InspectLibrary(path, options.versioned, libqb);
   if (!library) return Error(std::move(library.error()));
   setup.library = std::move(*library);
