@@ -44,7 +44,7 @@ says WaitsForAScript 'FAILED ' '= deadlock SIGSTOP'
 says WaitsForAStoppedService 'FAILED ' 'kept waiting' '= stall sem_timedwait'
 says ReplacesItself 'FAILED ' 'exit 0'
 says WaitsForEver 'FAILED ' 'The test is blocked' 'dispatch handle=h1 mode=ONE' '= deadlock poll'
-says LocksInTwoOrders 'FAILED ' 'thread 0 waits in pthread_mutex_lock for a mutex that thread 1 holds' \
+says LocksInTwoOrders 'FAILED ' 'thread 0 is waiting in pthread_mutex_lock for a mutex that thread 1 holds' \
   "bad_bodies.cc:$(line_of wants_second)" "bad_bodies.cc:$(line_of wants_first)"
 says CallsForEver 'FAILED ' '= livelock calls' "bad_bodies.cc:$(line_of 'poll(&event')"
 says RetriesForever 'FAILED ' '= limit trace' "bad_bodies.cc:$(line_of 'tries % 100')"

@@ -105,7 +105,7 @@ WAY=two-defects ends 77 ./target "${listed##* }"
 
 test_case 'a search that has missed code does not pass'
 fuzz 2 program 300 -- needs-database
-says 'no change of keys avoided the error; these connections were refused: /run/database.socket'
+says 'changing the keys did not help; these connections were refused: /run/database.socket'
 ends 2 ./program -jobs=1 -runs=100 -- needs-database
 CMAPSIM_FUZZ_PARTIAL=1 fuzz 0 program 100 -- needs-database
 says 'note: the run without faults exited with status 1'

@@ -58,7 +58,7 @@ says 1 failing 'expected: value == '
 # The first start of this wrapper keeps the second one from the failing test.
 script once "mkdir '$TEST_TMPDIR/done' || exit 0; '$TEST_TMPDIR/plain'"
 script untested "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/once'"
-says 2 untested 'no test program has run'
+says 2 untested 'did not run a test program'
 # The wrapper is outside of worlds, so it may start other programs in worlds of their own.
 script mixed "'$TEST_TMPDIR/gtest' && '$cmapsim' run --pass-status -- sh -c 'exit 7'"
 script both "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/mixed'"

@@ -50,8 +50,8 @@ leaks_before_locks none without closing connection h1
 END
 test_case 'a deadlock shows each thread'
 expect $aborts deadlock env CLIENT=thread DEFECT=keeps-lock "$work/clients" 0 5000
-in_order 'thread 0 waits in pthread_join for thread 1 to exit' 'at plain_loops.c' \
-  'thread 1 waits in pthread_mutex_lock for a mutex that' 'at plain_loops.c'
+in_order 'thread 0 is waiting in pthread_join for thread 1 to exit' 'at plain_loops.c' \
+  'thread 1 is waiting in pthread_mutex_lock for a mutex that' 'at plain_loops.c'
 [[ $out != *cmapsim_fuzz* ]] || fail "$last" "expected no frames of the fuzzer" "$out"
 ends 139 env CLIENT=crashes "$work/clients" 0 0
 says 'cmapsim: crash: SIGSEGV'

@@ -200,7 +200,7 @@ says cmap_dispatch
 printf 'cmapsim: 1\nfaults: [{fault: host.poll.errno, errno: EINTR}, {fault: host.poll.errno, errno: EINTR, nth: 99}]\n' >"$work/late.yaml"
 printf 'steps: [{op: initialize}]\n' >>"$work/late.yaml"
 call 0 replay "$work/late.yaml"
-says 'late.yaml: fault 1, host.poll.errno, never injected'
+says 'late.yaml: fault 1, host.poll.errno, was never injected'
 [[ $err != *'fault 0'* ]] || fail "$last" 'an injected fault is said not to be'
 
 test_case 'driver-test names the call whose answer is wrong'

@@ -10,7 +10,7 @@ test_case 'the written plans pass, and are judged'
 for plan in $(printf '%s\n' fixtures/clusters/promises/{,*/}*.yaml | rows_of_part); do
   call 0 cluster "$plan"
   # The judges cannot follow some calls and reloads, whose plans expect answers in their place.
-  [[ $err != *'not judged'* || $err == *'a part of'* && $(<"$plan") == *'->'* ]] ||
+  [[ $err != *'not judged'* || $err == *'; part of'* && $(<"$plan") == *'->'* ]] ||
     fail "$last" 'expected all of it to be judged' "$err"
 done
 
@@ -38,7 +38,7 @@ test_case 'a node without corosync joins no group'
 cluster 0 "nodes: [a, b]
 $quick
 steps: [{kill: b}, {join: app, on: b, optional: true}, {start: b}, {join: db, on: b}]" -v
-in_order 'b has no corosync, so' 'b group db, for '
+in_order 'b is not running corosync, so' 'b group db, for '
 
 test_case 'a reload removes a priority, and the data goes back to the first link'
 cluster 0 'nodes: 2
@@ -55,7 +55,7 @@ prints 'b quorate: b'
 # One that a node misses leaves the final quorum open.
 pair 0 "steps: [{cut: b}, {wait: 4s, run: '$edit \"expected_votes: 7\"', on: all},
   {wait: 1s, reload: {totem.join: 60}}, {wait: 1s, heal: all}]"
-says_last 'a part of the final quorum is not judged'
+says_last 'part of the final quorum is not judged'
 
 test_case 'the file of a step outlasts a power failure'
 pair 0 'steps: [{reload: {totem.join: 60}}, {wait: 1s, kill: b, unsynced: lost}, {start: b},
@@ -63,7 +63,7 @@ pair 0 'steps: [{reload: {totem.join: 60}}, {wait: 1s, kill: b, unsynced: lost},
 
 test_case 'calls and reloads that cannot be judged'
 pair 0 'steps: [{call: sleep 9s; corosync_cfg_kill_node 2}]'
-says_last 'a part of "sleep 9s" is not judged'
+says_last 'part of "sleep 9s" is not judged'
 pair 2 'steps: [{reload: {totem.cluster_name: other}}]' --clause=reload.keys
 
 test_case 'right plans: a device with a short timeout, and a nodelist with a node that has no machine'

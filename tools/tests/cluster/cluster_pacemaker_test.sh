@@ -78,7 +78,7 @@ test_case "a stop that hangs leads to fencing, and a fence device can share its 
 
 with_cib 0 "$examples/fence-race.xml" 'resources: {vip: {runs_on: beta}}
 steps: [{hang: vip, operation: stop, on: alpha}, {after: 1s, fail: vip}]'
-in_order 'vip fails on alpha' 'the monitor of vip on alpha returns: not running' 'Timed Out' 'fences alpha'
+in_order 'vip fails on alpha' 'the monitor operation of vip on alpha returns: not running' 'Timed Out' 'fences alpha'
 with_cib 1 "$examples/fence-race.xml" 'resources: {ipmi-alpha: {host: alpha}}
 steps: [{after: 1s, kill: alpha}]'
 in_order 'the device does not answer' '! fencing.fails' '! resource.nowhere/fencing'

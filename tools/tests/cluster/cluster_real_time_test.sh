@@ -129,7 +129,7 @@ test_case 'refusals'
 plan 'nodes: 1
 programs: no-such-program 2>/dev/null | cat'
 call 2 cluster --real-time "$work/plan.yaml"
-says '"no-such-program" is not found'
+says '"no-such-program" was not found'
 plan "nodes: 2
 steps: [{run: 'touch $work/has-run'}, {clock: node1, by: 1h}]"
 call 2 cluster --real-time "$work/plan.yaml"

@@ -21,7 +21,7 @@ steps: [{stop: b}, {wait: 2s, start: b}]"
 prints 'b | exit status 1'
 for program in './absent -f' './absent | cat' './absent &'; do
   pair 2 "programs: $program"
-  says_last 'not judged: "./absent" is not found on '
+  says_last 'not judged: "./absent" was not found on '
 done
 for program in './absent >/dev/null 2>&1 &' 'nohup ./absent &' 'setsid -f ./absent'; do
   pair 2 "programs: $program"
@@ -33,26 +33,26 @@ done
 # What a running program leaves behind is its own affair.
 pair 0 "programs: sh -c '(/bin/false &); sleep 1d' &"
 pair 2 'programs: /etc/passwd'
-says_last '"/etc/passwd" cannot start on '
+says_last '"/etc/passwd" could not be executed on '
 
 test_case 'commands'
 
 pair 2 'steps: [{run: corosync-quorumtol -s, prints: quorum}]'
-says_last '"corosync-quorumtol" is not found on a'
+says_last '"corosync-quorumtol" was not found on a'
 pair 0 'steps: [{run: corosync-quorumtol -s, status: 127}]'
 pair 2 "programs: absent >$work/log 2>&1; sleep 1d"
-says_last '"absent" is not found on '
+says_last '"absent" was not found on '
 for shell in sh bash; do
   printf '#!/bin/%s\nif optional; then exit 1; fi\nmydaemon 2>&1 | cat >/dev/null\nsleep 1d\n' $shell >"$work/w.sh"
   chmod +x "$work/w.sh"
   pair 2 "programs: cd $work && ./w.sh"
-  says_last '"mydaemon" is not found on '
+  says_last '"mydaemon" was not found on '
   says_last ', in line 3 of ./w.sh'
 done
 pair 0 'steps: [{run: "if optional; then exit 1; fi", status: 0}]'
 pair 0 'steps: [{run: sleep 1d}, {run: optional && echo yes; true}]'
-says_last 'a part of "sleep 1d" is not judged: the command was still running at the end'
-says_last '"optional" is not found'
+says_last 'part of "sleep 1d" is not judged: the command was still running at the end'
+says_last '"optional" was not found'
 # shellcheck disable=SC2016 # the node expands it
 pair 1 'steps: [{run: "echo $((1 + 1)) files; echo $((1 + 2)) are bad; exit 1", status: 0}]'
 in_order '! command.expected/step' '> 2 files' '> 3 are bad'
@@ -120,7 +120,7 @@ printf '%s\n' 'cmapsim: 1' 'nodes: [a, b]' "$quick" 'talk: none' 'programs: ./ab
   'steps: [{kill: b}]' >"$work/absent.yaml"
 for command in 'fuzz --runs=2' sweep shrink; do
   # shellcheck disable=SC2086 # it has an option
-  expect 2 '"./absent" is not found' "$cmapsim" $command --cluster "$work/absent.yaml"
+  expect 2 '"./absent" was not found' "$cmapsim" $command --cluster "$work/absent.yaml"
 done
 call 1 fuzz --cluster "$work/plan.yaml" --runs=1 --shrink-runs=0 --output="$work/found" "$(with overflow)"
 in_order 'daemon.sanitizer/undefined-in-defects.c, in 1 run' 'signed integer overflow'

@@ -153,7 +153,7 @@ says "the plan's horizon of 1h"
 # The trace is full.
 run 2 --until=3000d --trace="$work/trace" -- $clocks ticks
 says 'cmapsim: limit trace after '
-says 'the trace is full at 64 MiB'
+says 'the trace reached its limit of 64 MiB'
 [[ $(tail -n 1 "$work/trace") == *' = limit trace' ]] || fail "$last" "$(tail -n 1 "$work/trace")"
 rm "$work/trace"
 
@@ -165,7 +165,7 @@ says 'took more than 200ms of real time'
 # It computes for too long.
 run 1 --cpu-limit=200ms -- $clocks compute
 says 'cmapsim: limit cpu-time after 0 of virtual time'
-says 'computed for more than 200ms without a call; --cpu-limit=DURATION'
+says 'used more than 200ms of CPU time without making a call; --cpu-limit=DURATION'
 
 # The program writes too much, or a child does.
 run 1 --output-limit=4MiB -- $clocks prints

@@ -9,12 +9,12 @@ gcc -g -pthread -o "$work/stuck" $source -lcmap || exit 1
 
 at() { echo "at stuck.c:$(grep -n "/\* $1 \*/" $source | cut -d: -f1)"; }
 shows_deadlock() {
-  in_order 'thread 0 waits in pthread_mutex_lock for a mutex that thread 1 holds' \
+  in_order 'thread 0 is waiting in pthread_mutex_lock for a mutex that thread 1 holds' \
     "in lock_forwards $(at forwards)" 'in main at stuck.c' \
-    'thread 1 waits in pthread_mutex_lock for a mutex that thread 0 holds' "in lock_backwards $(at backwards)"
+    'thread 1 is waiting in pthread_mutex_lock for a mutex that thread 0 holds' "in lock_backwards $(at backwards)"
 }
 shows_busy() {
-  in_order 'thread 0 waits in pthread_join for thread 1 to exit' "in join $(at joins)" 'thread 1 is running' "$(at "$1")"
+  in_order 'thread 0 is waiting in pthread_join for thread 1 to exit' "in join $(at joins)" 'thread 1 is running' "$(at "$1")"
 }
 
 test_case 'run'
@@ -29,8 +29,8 @@ expect 1 'limit output' "$cmapsim" run --output-limit=1KiB -- yes
 prints 'thread 0 is running'
 
 test_case 'the threads of a child'
-expect 1 'thread 0 waits in wait4' "$cmapsim" run -- sh -c "'$work/stuck' locks; exit"
-in_order '(stuck) waits in pthread_mutex_lock for a mutex that thread' "$(at forwards)" "$(at backwards)"
+expect 1 'thread 0 is waiting in wait4' "$cmapsim" run -- sh -c "'$work/stuck' locks; exit"
+in_order '(stuck) is waiting in pthread_mutex_lock for a mutex that thread' "$(at forwards)" "$(at backwards)"
 
 test_case 'a daemon that waits until --until is not stuck'
 run 0 --until=1h -- "$work/stuck" idles

@@ -34,7 +34,7 @@ run 0 --plan="$work/plan.yaml" --trace="$work/trace" -- sh -c "$reads; true"
 [[ $out$err == "$untraced"* ]] || fail "$last" "$out$err"
 must_have 'the trace' "$(<"$work/trace")" '* 0 libcmap.call.error nth=2 function=cmap_get'
 run 2 --plan="$work/plan.yaml" -- corosync-cmapctl -g totem.cluster_name
-says 'fault 0, libcmap.call.error, never injected'
+says 'fault 0, libcmap.call.error, was never injected'
 echo 'steps: [{op: initialize}]' >>"$work/plan.yaml"
 expect 2 'is only for programs and unit tests' tools/cmapsim replay "$work/plan.yaml"
 
@@ -48,17 +48,17 @@ steps:
   - {op: delete, by: peer, after: 1h, key: test.a}
 END
 run 2 --plan="$work/undone.yaml" -- corosync-cmapctl -g test.a
-says 'undone.yaml: fault 0, service.process.kill, never injected'
+says 'undone.yaml: fault 0, service.process.kill, was never injected'
 says 'undone.yaml: step 0, set by a peer, failed: CS_ERR_ACCESS; clients cannot change config.reload_in_progress'
 says 'undone.yaml: step 2, delete by a peer, was never reached'
 [[ $err != *'step 1'* ]] || fail "$last" "$err"
 says 'or mark it `optional: true`'
 run 1 --strict --plan="$work/undone.yaml" -- false
-says 'fault 0, service.process.kill, never injected'
+says 'fault 0, service.process.kill, was never injected'
 run 0 --pass-status --plan="$work/undone.yaml" -- true
 echo 'generated: true' >>"$work/undone.yaml"
 run 0 --plan="$work/undone.yaml" -- true
-says 'fault 0, service.process.kill, never injected'
+says 'fault 0, service.process.kill, was never injected'
 run 2 --strict --plan="$work/undone.yaml" -- true
 says '--strict: '
 for part in 'faults: [{fault: service.process.kill, nth: 99' 'steps: [{op: service, action: start' \
@@ -82,7 +82,7 @@ steps:
   - {op: input, value: "binary:61*70000"}'
 run 2 --strict --plan="$work/plan.yaml" -- sleep 5
 says 'step 0, service, had no effect: the service was already running'
-says 'step 2, service, had no effect: the service was dead'
+says 'step 2, service, had no effect: the service was not running'
 [[ $err != *'step '[13]* ]] || fail "$last" "$err"
 says 'never switched threads'
 says 'switch 0 of `schedule` had no effect'

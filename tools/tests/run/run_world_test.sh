@@ -26,7 +26,7 @@ run 2 --plan="$work/plan.yaml" -- sh -c \
 prints_just '02
 test.a (u8) = 1
 test.peer (u8) = 3'
-says 'fault 1, service.reply.delay, never injected'
+says 'fault 1, service.reply.delay, was never injected'
 
 test_case 'the service dies and comes back'
 
@@ -44,7 +44,7 @@ run 1 --plan="$work/refused.yaml" -- env corosync-cmapctl -g totem.version
 says 'Failed to initialize the cmap API'
 run 2 --strict --plan="$work/refused.yaml" -- sh -c 'corosync-cmapctl -g totem.version; true'
 prints_just 'totem.version (u32) = 2'
-says 'fault 0, host.connect.errno, never injected'
+says 'fault 0, host.connect.errno, was never injected'
 
 # With `process` it counts those of all processes that run a program.
 printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: ECONNREFUSED, nth: 2, process: corosync-cmapctl}]\n' \

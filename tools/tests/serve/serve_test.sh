@@ -58,7 +58,7 @@ says "step 1, set test.locked: CS_ERR_ACCESS"
 says "note: step 1, set by a peer, failed: CS_ERR_ACCESS"
 says "note: step 2, service, was never reached"
 [[ $err != *'step 0'* && $err != *'fault 0'* ]] || fail "$last" 'a note on what has happened' "$err"
-says "fault 1, service.connection.close, never injected"
+says "fault 1, service.connection.close, was never injected"
 call 2 serve --plan=fixtures/plans/run/poll-interrupted.yaml -- true
 says 'is a host fault'
 
@@ -106,7 +106,7 @@ call 0 serve --plan="$work/plan.yaml" -- sh -c '
 prints_just $'CS_OK\nCS_OK\ntest.soon (u8) = 1\nCS_ERR_NOT_EXIST\nCS_OK\nCS_OK\nstatus 1'
 says 'note: step 0, set by a peer, was never reached'
 says 'note: step 2, service, had no effect: the service was already running'
-says 'note: fault 0, service.reply.delay, never injected'
+says 'note: fault 0, service.reply.delay, was never injected'
 says 'horizon` had no effect'
 [[ $err != *'step 1'* ]] || fail "$last" 'a note on what has happened' "$err"
 # A service that ends without an answer has refused nothing.

@@ -49,7 +49,7 @@ if is_long_part; then
   search 1 '1 finding' sweep --corosync --again="$finding" -- $report link
   search 2 'add --corosync' sweep --again="$finding" -- corosync-cmapctl
   sweep 0 'corosync-quorumtool ends by SIGSEGV' 'host.malloc*' -- sh -c 'corosync-quorumtool -s >/dev/null; exit'
-  sweep 0 'defects of libcmap or libqb' 'host.send.errno ENOBUFS*' \
+  sweep 0 'defects in libcmap or libqb' 'host.send.errno ENOBUFS*' \
     -- python3 -c 'import subprocess; exit(subprocess.run(["corosync-quorumtool"], capture_output=True).returncode)'
   # The other services do send CS_ERR_TRY_AGAIN.
   sweep 1 'finding: gives up' 'service.reply.error*AGAIN' "$short" -- $member gives_up
@@ -60,7 +60,7 @@ fi
 finding=$(echo "$work"/findings/member*/retries-multiply*/finding.txt)
 [[ $(grep -c -- ' --corosync ' "$finding") == 3 ]] || fail 'commands of a finding' "$(<"$finding")"
 # Its steps shift the numbers of the calls, which is no difference from the baseline run.
-grep -q 'Both runs, with' "$finding" || fail 'the first difference' "$(<"$finding")"
+grep -q 'Common to both runs' "$finding" || fail 'the first difference' "$(<"$finding")"
 again=$(grep -e --again= "$finding" | sed "s| -- | --output=$work/again -- |")
 again=$(PATH=$PWD/tools:$PATH sh -c "$again" 2>&1)
 [[ $again == *'finding: retries multiply'* ]] || fail '--again' "$again"

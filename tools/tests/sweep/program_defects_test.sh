@@ -28,7 +28,7 @@ frees_twice|service.reply.*|crash: cmap_get_string
 retries_at_once|service.accept.*|retries without a pause: cmap_initialize|tries to connect 25 times
 takes_one_event|host.epoll_wait.delay|silently stopped
 works_in_handler|host.signal*|no end after signal
-starves_signal|peer set * steadily|no end after signal|one cmap_dispatch does not return
+starves_signal|peer set * steadily|no end after signal|stays inside a single cmap_dispatch call
 starts_thread_early|schedule|silently stopped
 misses_new_member|peer set uint64, *|silently stopped|it tracks without CMAP_TRACK_ADD
 reads_beside_callback|peer set* between two calls|silently stopped|threads use the same handle concurrently
@@ -123,9 +123,9 @@ added_keys: [{key: app.text, value: 'string:"open"'}, {key: app.limit.a, value: 
 steps: [{op: set, by: peer, after: 5s, key: disk.released, value: uint8:1}]
 END
 wrong_and_right --plan="$work/situations.yaml" <<'END'
-cuts_text|peer set string|wrong answer|shows "text -" after changes of app.text
-keeps_count|peer delete*|wrong answer|shows "2 limits" after changes of
-misses_signal|host.signal*waits|no end after signal|if SIGTERM arrives after it checks its flag
+cuts_text|peer set string|wrong answer|shows "text -" after changes to app.text
+keeps_count|peer delete*|wrong answer|shows "2 limits" after changes to
+misses_signal|host.signal*waits|no end after signal|if SIGTERM arrives after the program checks its flag
 takes_silence|peer delete*|wrong answer|the change of disk.released is reverted
 wakes_early|host.signal*sleep|wrong answer|when SIGUSR1 interrupts sleep, as if
 END

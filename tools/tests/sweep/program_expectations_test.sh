@@ -128,7 +128,7 @@ faults='*' sweep 1 'finding: lost change' --again="$one" -- $wrong
 
 test_case '--again finds a defect whose fault now hits a defect of libqb'
 twice=fixtures/programs/wrong/frees_twice_wrong
-faults='host.malloc.*' sweep 1 'defects of libcmap or libqb' -- $twice
+faults='host.malloc.*' sweep 1 'defects in libcmap or libqb' -- $twice
 for nth in 1 2 3; do
   sed -Ei "s/nth: [0-9]+/nth: $nth/" "$work"/findings/frees_twice_wrong/*/trial.yaml
   faults='*' sweep 1 'finding: crash: cmap_get_string' --again="$work/findings/frees_twice_wrong" -- $twice

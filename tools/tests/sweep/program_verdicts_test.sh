@@ -36,7 +36,7 @@ serves_stale||service kill|continues to print "app_limit 10"
 serves_stale|/run/metrics|service kill|"/run/metrics: app_limit 0", as if the key did not exist
 serves_stale|-|service kill|continues to print "round
 keeps_role||service kill|acts as the leader: it keeps "/run/role: leader"
-stays_leader||service kill|acts as the leader: it continues with "running the job"
+stays_leader||service kill|acts as the leader: it keeps producing "running the job"
 stays_leader|/run/leader|service kill|acts as the leader: it keeps "/run/leader is empty"
 stays_leader|-|service kill|acts as the leader: it never retracts "elected"
 named_leader|fence-watch|service kill|acts as the leader: it never retracts "in charge"
