@@ -73,7 +73,7 @@ MaybeFinding JudgeLeaks(const Baseline& baseline, const ProgramOutcome& run) {
       finding.place += (finding.place.empty() ? "" : " ") + place;
     }
     if (!IsBlockOfConnection(leak)) return finding;
-    finding.library = "it leaks a block of " + places.front();
+    finding.library = "leak of a block allocated by " + places.front();
     if (!of_library) of_library = finding;
   }
   const std::string_view printed = PrintedSummaryOfLeaks(run.errors);

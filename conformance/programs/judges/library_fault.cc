@@ -98,18 +98,18 @@ class LibraryJudge {
 
   [[nodiscard]] std::string Find() const {
     if (kind_ == FindingKind::kCrash && LibraryCrashesItself())
-      return "it crashes in " + ended_.innermost;
+      return "crash in " + ended_.innermost;
     if ((kind_ == FindingKind::kNoEnd || kind_ == FindingKind::kWaits) && LibraryWaitsItself()) {
-      return (ended_.function.empty() ? ended_.innermost : ended_.function) + " does not come back";
+      return (ended_.function.empty() ? ended_.innermost : ended_.function) + " does not return";
     }
     if (kind_ == FindingKind::kMisuses || ProgramLeavesConnectionOpen()) return {};
     if (kind_ == FindingKind::kLeftOpen && LeaksOfLibrary(run_) > LeaksOfLibrary(baseline_.run)) {
       const std::string known = FindKnownDefect();
-      return known.empty() ? "a connection that was finalized, or could not be made, stays open"
+      return known.empty() ? "a connection stays open after it was finalized or failed to connect"
                            : known;
     }
     if (MayMissDeathOverSockets()) {
-      return "over sockets the descriptor of a dead connection never becomes ready";
+      return "over sockets, the descriptor of a dead connection never becomes ready";
     }
     return FindKnownDefect();
   }
@@ -235,7 +235,7 @@ class LibraryJudge {
     if (fault.kind == FaultKind::kHostErrno &&
         injected.find(":qb_hdb_handle_create") != std::string::npos) {
       return CanExplainFinding(Suffering::kCutOff)
-                 ? "after one failed allocation libqb's table of handles is never made"
+                 ? "after one failed allocation, libqb never creates its handle table"
                  : "";
     }
     const CallSite site = SiteOf(injected);
@@ -249,7 +249,7 @@ class LibraryJudge {
     if (fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::send &&
         baseline_.plan.transport == Transport::kShm && !called.empty()) {
       return ReusesConnectionAfter(run_.injections()[nth])
-                 ? "after a send that failed libqb takes each reply for that of the next request"
+                 ? "after a failed send, libqb matches each reply to the wrong request"
                  : "";
     }
     const std::string where =
@@ -294,7 +294,7 @@ void BlameTool(const Trial& trial, const ProgramOutcome& run, ProgramFinding& fi
       injected.in_libcmap ? HasLastingError(run.history().calls) : !MeaningOf(trial).takes_time;
   if (run.crashed != 0) {
     const std::string tool = ChildToolAt(SiteOf(run.where), run);
-    if (!tool.empty()) finding.library = tool + " ends by " + SignalName(run.crashed);
+    if (!tool.empty()) finding.library = tool + " is killed by " + SignalName(run.crashed);
   } else if (has_error && run.hit_process_succeeds) {
     const std::string tool = ChildToolAt(injected, run);
     if (!tool.empty()) finding.library = tool + " exits with 0 after an error";

@@ -48,7 +48,7 @@ if is_long_part; then
   [[ $err != *'had no effect'* ]] || fail "$last" "$err"
   search 1 '1 finding' sweep --corosync --again="$finding" -- $report link
   search 2 'add --corosync' sweep --again="$finding" -- corosync-cmapctl
-  sweep 0 'corosync-quorumtool ends by SIGSEGV' 'host.malloc*' -- sh -c 'corosync-quorumtool -s >/dev/null; exit'
+  sweep 0 'corosync-quorumtool is killed by SIGSEGV' 'host.malloc*' -- sh -c 'corosync-quorumtool -s >/dev/null; exit'
   sweep 0 'defects in libcmap or libqb' 'host.send.errno ENOBUFS*' \
     -- python3 -c 'import subprocess; exit(subprocess.run(["corosync-quorumtool"], capture_output=True).returncode)'
   # The other services do send CS_ERR_TRY_AGAIN.

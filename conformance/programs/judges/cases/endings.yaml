@@ -169,7 +169,7 @@
   given: READER; REFUSED; COMPLAINS; ends exit 1
   breaks: leaks libqb.so.100:qb_skiplist_create
   keeps: both leaks libqb.so.100:qb_skiplist_create
-- finds: library's memory leak [qb_rb_open_2 (libqb.so.100+0x0)] it leaks a block of qb_rb_open_2
+- finds: library's memory leak [qb_rb_open_2 (libqb.so.100+0x0)] leak of a block allocated by qb_rb_open_2
   given: READER; REFUSED; COMPLAINS; ends exit 1
   breaks: leaks libqb.so.100:qb_rb_open_2
   keeps: both leaks libqb.so.100:qb_rb_open_2
@@ -191,15 +191,15 @@
   keeps: ends exit 1
 
 # ../library_fault_test.cc has the cases in which the blame stays with the program.
-- finds: library's crash [] it crashes in libqb.so.0:qb_array_index
+- finds: library's crash [] crash in libqb.so.0:qb_array_index
   given: READER; NO_MEMORY
   breaks: note crashed libqb.so.0:qb_array_index app:main; ends crash SIGSEGV
   keeps: ends exit 1
-- finds: library's waits for ever [] cmap_get does not come back
+- finds: library's waits for ever [] cmap_get does not return
   given: READER; > 9 get key=app.limit; NO_MEMORY
   breaks: note ended libcmap.so.4:cmap_get app:main; ends deadlock poll
   keeps: 0 < 9 CS_ERR_NO_MEMORY; ends exit 1
-- finds: library's left open [] could not be made, stays open
+- finds: library's left open [] stays open after it was finalized
   given: 0 > 0 initialize; | socket 1 result=3; REFUSED; both summary left fds=0
   breaks: 0 < 0 CS_ERR_NO_MEMORY; summary left fds=1
   keeps: 0 | close 3 result=0; < 0 CS_ERR_NO_MEMORY
@@ -207,11 +207,11 @@
   given: READER; over_sockets; KILL
   breaks: ends deadlock poll
   keeps: ends exit 1
-- finds: library's waits for ever [] table of handles is never made
+- finds: library's waits for ever [] never creates its handle table
   given: NO_MEMORY; note struck libqb.so.0:qb_hdb_handle_create app:main
   breaks: 1h ends until
   keeps: ends exit 1
-- finds: library's wrong answer [] takes each reply for that of the next request
+- finds: library's wrong answer [] matches each reply to the wrong request
   given: |
     READER; note struck libcmap.so.4:cmap_get app:main
     > 9 get handle=h1 key=app.mode; fault host.send.errno errno=ENOBUFS; < 9 CS_ERR_LIBRARY
