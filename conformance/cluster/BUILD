@@ -1,7 +1,7 @@
 # This directory generates and judges clusters. The rules are in judge/, each id in
 # judge/spec/finding_ids.cc, and the clauses of votequorum in conformance/spec/votequorum.yaml.
 # A field of a plan is a row of plan/plan_fields.inc, and plan/cluster_files.cc and
-# plan/corosync_2.cc read users' files. table/ makes the table of failures. A known defect has an
+# plan/corosync_2.cc read users' files. table/ makes the failure table. A known defect has an
 # entry in fixtures/expectations/corosync_cluster.yaml, a plan in fixtures/clusters/findings, and a
 # section in docs/corosync/findings-corosync.md.
 

@@ -78,11 +78,11 @@ CMAPSIM_FAULT(kServiceRingGarbage, "service.ring.garbage", kLies, kChunks, 0,
 CMAPSIM_FAULT(kServiceAcceptDelay, "service.accept.delay", kDelays, kConnections, CMAPSIM_F(kDelay),
     "The answer to the nth connection request is delayed by `delay`.")
 CMAPSIM_FAULT(kServiceAcceptRefuse, "service.accept.refuse", kAnswers, kConnections, CMAPSIM_F(kErrno) | CMAPSIM_F(kFor),
-    "The service refuses the nth connection with `errno`. If `for` is given, it keeps refusing for that long, up to 1,000 times.",
+    "The service refuses the nth connection with `errno`. If `for` is given, it also refuses later attempts during that time, up to 1,000 in total.",
     .swept = {EACCES, EAGAIN, EBADMSG, EINVAL, EMFILE, ENOBUFS, ENOMEM, EPERM, ETIMEDOUT},  // all of libqb's
     .checked = {EACCES, EAGAIN, ENOMEM, EMFILE}, .fair = {EAGAIN, ENOMEM}, .reported = {EACCES, EAGAIN, ENOMEM})
 CMAPSIM_FAULT(kServiceConnectionClose, "service.connection.close", kCuts, kRequests, 0,
-    "Instead of executing the nth request, the service closes its connection, and discards the connection's trackers and iterators.")
+    "Instead of executing the nth request, the service closes the client's connection and discards its trackers and iterators.")
 CMAPSIM_FAULT(kServiceProcessKill, "service.process.kill", kKills, kRequests, 0,
     "The service is killed (SIGKILL) before it executes the nth request.",
     .weight = 100)

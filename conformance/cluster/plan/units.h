@@ -90,7 +90,7 @@ Unit<std::string> Operation();
 Unit<std::vector<std::string>> Texts(std::string_view what, TextCheck* check = nullptr);
 // Texts such as "corosync 3.1.7", as their versions.
 Unit<std::vector<std::string>> Releases();
-// Patterns of the ids of findings, or of the rows of the table of failures.
+// Patterns of the ids of findings, or of the rows of the failure table.
 Unit<std::vector<ClusterGlob>> Globs();
 
 // Calls visit(the field's unit, the pointer to its member of ClusterStep), and returns the result.

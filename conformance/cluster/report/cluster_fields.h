@@ -51,7 +51,7 @@ void Fields(auto& field, ClusterFinding& finding) {
   field("rank", finding.rank, Key::kLater);
 }
 
-// A row of the table of failures.
+// A row of the failure table.
 void Fields(auto& field, FailureRow& row) {
   std::string failure = row.id();
   std::string name = row.other_id.empty() ? "" : row.failure();

@@ -82,7 +82,7 @@ struct ClauseRuns {
   std::string why = {};  // of the last run that has not judged it
 };
 
-// The totals of one search: the counts of each clause, the findings, and any table of failures.
+// The totals of one search: the counts of each clause, the findings, and any failure table.
 struct ClusterTally {
   bool is_real = false;  // the runs are of one plan, in real time
   std::map<std::string, ClauseRuns> clauses = {};

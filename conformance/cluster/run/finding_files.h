@@ -1,4 +1,4 @@
-// What a search, and the table of failures, keep of a run that has a finding or is not judged.
+// What a search, and the failure table, keep of a run that has a finding or is not judged.
 #pragma once
 
 #include <string>

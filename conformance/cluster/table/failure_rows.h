@@ -1,4 +1,4 @@
-// The results of the table of failures, which tries one failure in each row on the user's cluster,
+// The results of the failure table, which tries one failure in each row on the user's cluster,
 // as they are printed, recorded and compared.
 #pragma once
 

@@ -1,4 +1,4 @@
-// What a run of a cluster amounts to, as a row of the table of failures.
+// What a run of a cluster amounts to, as a row of the failure table.
 //
 //   RowOfFailure("alpha dies", trace, "*").course == "beta fences alpha; vip moves to beta"
 #pragma once

@@ -1,4 +1,4 @@
-// Plans the table of failures, which tries one failure in each row on the user's cluster: which
+// Plans the failure table, which tries one failure in each row on the user's cluster: which
 // rows it has, and how often each runs. A parameter `first` is the trace of a row's first run.
 //
 //   for (const PlannedRow& row : RowsOfTable(files, at_rest)) Run(row.PlanOf(files.plan));

@@ -1,4 +1,4 @@
-// The table of failures as text.
+// The failure table as text.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// What the table of failures and its remedies need to know of the user's corosync.conf and CIB.
+// What the failure table and its remedies need to know of the user's corosync.conf and CIB.
 #pragma once
 
 #include <map>

@@ -1,4 +1,4 @@
-// The page of a table of failures in a browser. TABLE is one with a fence race.
+// The page of a failure table in a browser. TABLE is one with a fence race.
 // Screenshots and the printed page are left among the test's outputs.
 
 import assert from 'node:assert/strict';

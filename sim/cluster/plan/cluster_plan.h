@@ -82,7 +82,7 @@ struct PlannedResource {
 // makes it.
 struct ClusterGlob {
   std::string text;
-  bool selects_rows = false;  // of the table of failures, and not of the ids of findings
+  bool selects_rows = false;  // of the failure table, and not of the ids of findings
 
   bool operator==(const ClusterGlob&) const = default;
 };

@@ -495,7 +495,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
       line.AddSubcommand("cluster", "Run a cluster of real corosync daemons and inject failures");
   cluster
       .AddOption("plan", takes::kPlanOrFiles, options->files,
-                 "The plan to run; - reads standard input. To make the table of failures instead, "
+                 "The plan to run; - reads standard input. To generate the failure table instead, "
                  "give a corosync.conf, a CIB and optionally sbd's settings, or a backup or report "
                  "that contains them")
       .Required();
@@ -503,7 +503,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
   AddSearchOptions(cluster, options->search);
   AddClusterRules(cluster);
   cluster.AddFlag("--each-failure", options->table.each_failure,
-                  "Make the table of failures for the plan's cluster instead of running its steps");
+                  "Generate the failure table for the plan's cluster instead of running its steps");
   cluster.AddFlag("--strict", options->table.strict,
                   "Exit with 1 if a row of the table is down, degraded or unstable, unless the "
                   "plan allows it. Exit with 2 if a setting or a part of a step has no effect");

@@ -158,7 +158,7 @@ std::string HtmlOfTimeline(const FailureRow& row) {
   return html + "</section>\n";
 }
 
-// The table of failures (each_failure.h) as one self-contained page without a script.
+// The failure table (each_failure.h) as one self-contained page without a script.
 std::string FormatTablePage(const RecordedTarget& results) {
   const FailureTable& table = results.clusters.table;
   const bool is_good =

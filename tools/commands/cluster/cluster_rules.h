@@ -12,7 +12,7 @@ namespace cmapsim {
 inline namespace tools {
 
 // Conditions that the rules name beside options (CommandFact in core/command_line.h).
-inline constexpr std::string_view kTableOfFailures = "the table of failures";
+inline constexpr std::string_view kTableOfFailures = "the failure table";
 inline constexpr std::string_view kSeveralRuns = "several runs";
 inline constexpr std::string_view kSeveralRealRuns = "several runs in real time";
 inline constexpr std::string_view kOtherBuildInPlan = "`build: other` in the plan";

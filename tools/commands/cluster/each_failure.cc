@@ -112,8 +112,8 @@ ErrorOr<int> TryEachFailure(const ClusterPlanFile& file, const Builds& builds,
                             const SearchOptions& options, const TableOptions& table_options,
                             bool has_unused) {
   const ClusterPlan& plan = file.plan;
-  if (!plan.steps.empty()) PrintNotes({"the table of failures ignores the plan's steps"});
-  if (plan.until != 0) PrintNotes({"the table of failures ignores the plan's `until`"});
+  if (!plan.steps.empty()) PrintNotes({"the failure table ignores the plan's steps"});
+  if (plan.until != 0) PrintNotes({"the failure table ignores the plan's `until`"});
   const auto files = FilesOfTable(plan, file.lacks_plan, builds);
   if (!files) return Error(files.error());
   if (table_options.margins && plan.cib.empty() && plan.sbd.empty() && files->plan.watchdog == 0)

@@ -1,4 +1,4 @@
-// The *table of failures*: a cluster is run with each single failure, and a row shows the outcome.
+// The *failure table*: a cluster is run with each single failure, and a row shows the outcome.
 // `cmapsim cluster` prints it for the files of a real cluster, or with --each-failure.
 #pragma once
 

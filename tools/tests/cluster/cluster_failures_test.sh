@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests the table of failures, the search for several failures, and the large example.
+# Tests the failure table, the search for several failures, and the large example.
 set -uo pipefail
 
 # shellcheck source=tools/tests/cluster/cluster_testing.sh

@@ -39,7 +39,7 @@ printf '%s\n' 'totem {' 'version: 2' 'cluster_name: a' 'transport: udpu' 'token:
 printf '%s\n' 'cmapsim: 1' 'configuration: corosync.conf' 'talk: none' \
   'steps: [{run: echo no, prints: "yes"}]' >given/wrong.yaml
 
-test_case 'the shards of a table of failures'
+test_case 'the shards of a failure table'
 adds_up 0 "$of_clusters" cluster given/corosync.conf
 replays 0 '.[0].rows[-1].replay'
 rm -r cmapsim-findings

@@ -51,7 +51,7 @@ struct ClusterClause {
 [[nodiscard]] bool NamesClause(std::string_view list, std::string_view clause);
 // Fails if the glob can match no clause. CheckIdGlob (finding_ids.h) also checks the rest.
 [[nodiscard]] ErrorOr<void> CheckClauseGlob(const std::string& glob);
-// Decides whether a user's glob selects rows of the table of failures or ids of findings. No other
+// Decides whether a user's glob selects rows of the failure table or ids of findings. No other
 // code inspects its text for that.
 [[nodiscard]] ClusterGlob ReadClusterGlob(const std::string& text);
 

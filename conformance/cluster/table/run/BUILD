@@ -1,4 +1,4 @@
-# This directory runs the rows of the table of failures, finds its margins, and tries its remedies.
+# This directory runs the rows of the failure table, finds its margins, and tries its remedies.
 
 load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_component", "cc_component_tests")
 

@@ -1,4 +1,4 @@
-// Runs the table of failures, which tries one failure in each row on the user's cluster: each row
+// Runs the failure table, which tries one failure in each row on the user's cluster: each row
 // once, then again where the moment may matter, and then with the remedies for what has failed.
 #pragma once
 

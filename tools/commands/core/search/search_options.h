@@ -29,7 +29,7 @@ inline constexpr unsigned kSweepProgram = 1U << 4;
 inline constexpr unsigned kSweepCluster = 1U << 5;
 inline constexpr unsigned kFuzzProgram = 1U << 6;
 inline constexpr unsigned kFuzzClusters = 1U << 7;
-inline constexpr unsigned kRunCluster = 1U << 8;  // also the table of failures
+inline constexpr unsigned kRunCluster = 1U << 8;  // also the failure table
 inline constexpr unsigned kShrinkPlan = 1U << 9;
 inline constexpr unsigned kShrinkCluster = 1U << 10;
 
