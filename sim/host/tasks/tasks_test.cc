@@ -52,7 +52,8 @@ using InvariantDeathTest = TasksTest;
 TEST_F(InvariantDeathTest, OneTaskRunsAtATime) {
   // Other tasks wake the new one, so its own still take their first for the current one.
   const auto wake_without_switch = [this] { Tasks().SwitchTo(Create(1, [] {})); };
-  EXPECT_EXIT(wake_without_switch(), testing::ExitedWithCode(2), "internal error: a task is running");
+  EXPECT_EXIT(wake_without_switch(), testing::ExitedWithCode(2),
+              "internal error: a task is running");
 }
 
 TEST_F(InvariantDeathTest, ACaseBeginsWithOneTask) {

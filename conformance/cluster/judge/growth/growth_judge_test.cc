@@ -55,7 +55,7 @@ TEST_F(Growth, NeedsEightRoundsOfOneDaemon) {
 
 TEST_F(Growth, OfAHeapThatCannotBeReadIsNotJudged) {
   AddRounds(std::vector<int64_t>(8, -1), &ev::Size::memory, 1 << 20);
-  EXPECT_TRUE(Result().ends_with("or cannot be read")) << Result();
+  EXPECT_TRUE(Result().ends_with("heap is unreadable")) << Result();
 }
 
 }  // namespace

@@ -203,7 +203,7 @@
   given: 0 > 0 initialize; | socket 1 result=3; REFUSED; both summary left fds=0
   breaks: 0 < 0 CS_ERR_NO_MEMORY; summary left fds=1
   keeps: 0 | close 3 result=0; < 0 CS_ERR_NO_MEMORY
-- finds: library's waits for ever [] over sockets the descriptor of a dead connection
+- finds: library's waits for ever [] over sockets, the descriptor of a dead connection
   given: READER; over_sockets; KILL
   breaks: ends deadlock poll
   keeps: ends exit 1
