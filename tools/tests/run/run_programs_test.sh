@@ -167,7 +167,7 @@ for compiler in gcc clang; do
 done
 compiled static gcc -static $others/sleeps.c && run 0 -- "$work/static"
 prints_just 'an hour later'
-says 'is static'
+says 'is statically linked'
 
 # Python leaves no cache, which the next run would read.
 echo 'print("imported")' >"$work/module.py"
