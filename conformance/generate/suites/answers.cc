@@ -204,7 +204,8 @@ void AddAnswerProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "answers", TargetNeeds::kVirtualClock);
   const auto add_request = [&](std::string_view name, const std::string& function,
                                void (*write)(Script&)) {
-    add(name, function + " gets a late reply or an error reply, or one of its system calls fails",
+    add(name,
+        function + " receives a late reply or an error reply, or one of its system calls fails",
         {function + ".returns"}, write);
   };
   add_request("set", "cmap_set", &InjectIntoRequestOnTrackedKey<&SetAny>);
@@ -222,10 +223,10 @@ void AddAnswerProperties(std::vector<Property>& out) {
   add_request("track-delete", "cmap_track_delete", &InjectIntoTracking<Op::kTrackDelete>);
   add_request("initialize-map", "cmap_initialize_map", &InjectIntoChoiceOfMap);
   const PropertyAdder add_fault(out, "faults", TargetNeeds::kVirtualClock);
-  add_fault("connect", "a refused or failed connection leaks nothing, and the next one works",
+  add_fault("connect", "a failed connection attempt leaks nothing, and the next attempt succeeds",
             {id::cmap_initialize_returns}, &InjectIntoConnecting);
   add_fault("allocations",
-            "a call that runs out of memory reports it, leaks nothing, and can be retried",
+            "a call that runs out of memory returns an error, leaks nothing, and can be retried",
             {id::cmap_get_returns}, &InjectIntoAllocatingCalls);
 }
 

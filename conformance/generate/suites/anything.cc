@@ -166,20 +166,21 @@ void WriteCallsWithServiceFault(Script& s) {
 
 void AddAnythingProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "anything");
-  add("sequence", "random operations on up to four connections",
+  add("sequence", "the client makes random calls on up to four connections",
       {id::cmap_set_returns, id::cmap_get_value, id::cmap_get_shortcuts_other_type,
        id::cmap_iter_next_next, id::cmap_dispatch_all, id::cmap_track_add_notify_fn,
        id::cmap_track_delete_removes},
       &WriteAnyCalls);
-  add("faults", "random operations while the service is slow or dies",
+  add("faults", "the client makes random calls while the service responds slowly or dies",
       {id::cmap_set_returns, id::cmap_get_value, id::cmap_dispatch_all},
       &WriteCallsWithServiceFault, false);
   const PropertyAdder add_in_world(out, "anything", TargetNeeds::kVirtualClock);
-  add_in_world("after-backlog", "random operations while up to 5,000 events are pending",
+  add_in_world("after-backlog",
+               "the client makes random calls while up to 5,000 events are pending",
                {id::cmap_set_returns, id::cmap_dispatch_all, id::cmap_track_add_notify_fn},
                &WriteCallsAfterBacklog);
   add_in_world("after-abandoned-iterator",
-               "random operations after a client disconnects in the middle of an iteration",
+               "random calls are made after a client disconnects in the middle of an iteration",
                {id::cmap_delete_deletes, id::cmap_track_add_track_type_delete},
                &WriteCallsAfterAbandonedIterator)
       .gets_faults = false;

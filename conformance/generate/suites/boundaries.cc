@@ -372,13 +372,14 @@ void PassBoundaryArguments(Script& s) {
 
 void AddBoundaryProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "boundaries");
-  add("values", "the boundary values of each type, set with cmap_set and with the typed setter",
+  add("values", "the boundary values of each type are set with cmap_set and with the typed setter",
       {id::cmap_set_returns, id::cmap_get_value}, &SetBoundaryValues)
       .table = 2;
-  add("configuration", "the boundary values of each parameter of each function",
+  add("configuration", "each function is called with the boundary values of its parameters",
       {id::cmap_get_returns}, &PassBoundaryArguments<kIcmap>)
       .table = 2;
-  add("statistics", "the boundary values of each parameter of each function, on the statistics map",
+  add("statistics",
+      "each function is called on the statistics map with the boundary values of its parameters",
       {id::cmap_get_returns, id::undocumented_track_add_stats_bits,
        id::undocumented_track_add_stats_prefix},
       &PassBoundaryArguments<kStatsMap>)

@@ -104,7 +104,7 @@ void OpenManyConnections(Script& s) {
 
 void AddConnectionProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "connections");
-  add("context", "each handle keeps the context that was last set on it",
+  add("context", "cmap_context_get returns the context that was last set on the same handle",
       {id::cmap_context_set_returns, id::cmap_context_set_untouched, id::cmap_context_get_returns,
        id::cmap_context_get_returns_context, id::undocumented_context_unset},
       &SetAndGetContexts);

@@ -107,8 +107,9 @@ void AddCallbackSituations(std::vector<Property>& out) {
   AddForEachMode(out, "callback-sets", "callbacks change tracked keys",
                  CallbackClauses({id::cmap_set_returns}), &CallbackSets,
                  {.in_all = {id::undocumented_dispatch_all_caused_by_callbacks}});
-  AddForEachMode(out, "callback-dispatches", "a callback calls cmap_dispatch in any mode",
-                 CallbackClauses(), &CallbackDispatches);
+  AddForEachMode(out, "callback-dispatches",
+                 "a callback makes a nested cmap_dispatch call in any mode", CallbackClauses(),
+                 &CallbackDispatches);
 }
 
 }  // namespace suite

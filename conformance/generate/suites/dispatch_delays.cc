@@ -61,7 +61,7 @@ void AddDelaySituations(std::vector<Property>& out) {
                  CallbackClauses({id::cmap_set_returns}), &RepliesDelayed);
   AddForEachMode(out, "accept-delayed", "the service is slow to accept the connection",
                  CallbackClauses({id::cmap_initialize_returns}), &AcceptDelayed);
-  AddForEachMode(out, "poll-first", "the descriptor is polled first",
+  AddForEachMode(out, "poll-first", "the client polls the descriptor before it dispatches",
                  CallbackClauses({id::cmap_fd_get_poll, id::cmap_fd_get_returns}),
                  &PollBeforeDispatch);
 }

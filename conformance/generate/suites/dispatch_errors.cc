@@ -76,10 +76,11 @@ void InjectAnyFault(Script& s) {
 void AddErrorSituations(std::vector<Property>& out) {
   const size_t first = out.size();
   AddForEachMode(out, "receive-fails",
-                 "a C library call fails with an errno that causes an error code", {},
+                 "a C library call fails, which makes cmap_dispatch return an error", {},
                  &ReceiveFails);
-  AddForEachMode(out, "signals", "signals arrive, with or without SA_RESTART", CallbackClauses(),
-                 &SignalDuringDispatch);
+  AddForEachMode(out, "signals",
+                 "signals arrive whose handlers were installed with or without SA_RESTART",
+                 CallbackClauses(), &SignalDuringDispatch);
   AddForEachMode(out, "faults",
                  "faults of each kind are injected into the dispatch and its callbacks",
                  CallbackClauses(), &InjectAnyFault);

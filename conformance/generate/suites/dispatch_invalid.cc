@@ -67,16 +67,19 @@ void DispatchOnFinalized(Script& s) {
 
 void AddInvalidSituations(std::vector<Property>& out) {
   const PropertyAdder add(out, "dispatch/invalid-type");
-  add("nothing-pending", "an invalid dispatch type, with no events pending",
+  add("nothing-pending",
+      "cmap_dispatch is called with an invalid dispatch type while no events are pending",
       {id::cmap_dispatch_possible_types}, &InvalidTypeNothingPending);
-  add("events-pending", "an invalid dispatch type, with events pending",
+  add("events-pending",
+      "cmap_dispatch is called with an invalid dispatch type while events are pending",
       {id::cmap_dispatch_possible_types}, &InvalidTypeEventsPending);
-  add("bad-handle", "an invalid dispatch type, on an invalid handle",
+  add("bad-handle",
+      "cmap_dispatch is called with both an invalid dispatch type and an invalid handle",
       {id::cmap_dispatch_returns, id::undocumented_invalid_handle}, &InvalidTypeOnBadHandle);
-  AddForEachMode(out, "bad-handle", "the handle was never issued",
+  AddForEachMode(out, "bad-handle", "the client passes a handle that was never issued",
                  {id::cmap_dispatch_returns, id::undocumented_invalid_handle}, &DispatchOnBadHandle,
                  {.promise = DispatchPromise::kNone});
-  AddForEachMode(out, "finalized-handle", "the handle has been finalized",
+  AddForEachMode(out, "finalized-handle", "the client passes a finalized handle",
                  {id::cmap_finalize_no_more_callbacks, id::cmap_finalize_handle_not_reused,
                   id::undocumented_invalid_handle},
                  &DispatchOnFinalized, {.promise = DispatchPromise::kNone});

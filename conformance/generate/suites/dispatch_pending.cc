@@ -100,14 +100,15 @@ void AddPendingSituations(std::vector<Property>& out) {
   AddForEachMode(out, "nothing-tracked", "no tracker was ever added",
                  {id::cmap_dispatch_tracking_needed}, &NothingTracked,
                  {.promise = DispatchPromise::kNothing});
-  AddForEachMode(out, "nothing-pending", "a tracker has nothing to report", {}, &NothingPending,
-                 {.promise = DispatchPromise::kNothing});
+  AddForEachMode(out, "nothing-pending", "a tracker exists, but no event is pending", {},
+                 &NothingPending, {.promise = DispatchPromise::kNothing});
   AddForEachMode(out, "one-pending", "one event is pending", CallbackClauses(), &OnePending);
   AddForEachMode(out, "many-pending", "several events are pending",
                  CallbackClauses({id::cmap_delete_returns, id::cmap_inc_returns,
                                   id::cmap_dec_returns, id::undocumented_order_changes}),
                  &ManyPending, {.in_one = {id::undocumented_dispatch_one_callbacks}});
-  AddForEachMode(out, "events-later", "events arrive after a delay of microseconds to days",
+  AddForEachMode(out, "events-later",
+                 "events arrive after delays that range from microseconds to days",
                  CallbackClauses(), &SendEventsDuringDispatch);
   AddForEachMode(out, "events-now-and-later", "some events are pending and more arrive later",
                  CallbackClauses(), &EventsNowAndLater);

@@ -106,22 +106,24 @@ void KillAndRestartService(Script& s) {
 void AddServiceSituations(std::vector<Property>& out) {
   const std::string gone = id::cmap_dispatch_errors_CS_ERR_LIBRARY;
   const std::string waiting = id::undocumented_dispatch_waiting_when_service_died;
-  AddForEachMode(out, "killed-before", "the service was killed before the call", {gone},
+  AddForEachMode(out, "killed-before", "the service is killed before the dispatch", {gone},
                  &KillServiceBeforeDispatch, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-with-events-pending",
-                 "the service was killed while events were pending", {gone, waiting},
+                 "the service is killed while events are pending", {gone, waiting},
                  &KillServiceWithEventsPending, {.promise = DispatchPromise::kNone});
   AddForEachMode(out, "killed-during",
                  "the service is killed during a dispatch, or between two dispatches", {gone},
                  &KillServiceDuringDispatch, {.promise = DispatchPromise::kNone});
-  AddForEachMode(out, "killed-at-request", "the service dies at one of the client's requests",
+  AddForEachMode(out, "killed-at-request",
+                 "the service dies when it receives one of the client's requests",
                  {gone, id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_delete_errors_CS_ERR_LIBRARY,
                   id::cmap_inc_errors_CS_ERR_LIBRARY, id::cmap_dec_errors_CS_ERR_LIBRARY},
                  &KillServiceAtRequest, {.promise = DispatchPromise::kNone});
-  AddForEachMode(out, "killed-in-callback", "the service is killed inside a callback",
+  AddForEachMode(out, "killed-in-callback", "the service is killed while a callback is running",
                  CallbackClauses({gone}), &KillServiceInCallback,
                  {.promise = DispatchPromise::kNone});
-  AddForEachMode(out, "stopped-and-continued", "the service is suspended, and may be resumed",
+  AddForEachMode(out, "stopped-and-continued",
+                 "the service is suspended, and is resumed in some cases",
                  CallbackClauses({id::undocumented_stopped_service}), &StopAndContinueService);
   AddForEachMode(out, "killed-and-started", "the service is killed and restarted",
                  CallbackClauses({id::cmap_initialize_returns, id::cmap_finalize_returns}),

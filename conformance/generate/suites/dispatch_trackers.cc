@@ -95,7 +95,7 @@ void AddTrackerSituations(std::vector<Property>& out) {
   AddForEachMode(out, "deleted-among-live", "some pending events belong to deleted trackers",
                  CallbackClauses({id::cmap_track_delete_removes}), &DeleteSomeOfSeveralTrackers);
   AddForEachMode(
-      out, "several-trackers", "several trackers watch keys and prefixes, with random masks",
+      out, "several-trackers", "several trackers with random event masks watch keys and prefixes",
       CallbackClauses({id::cmap_track_add_several_keys, id::cmap_track_add_several_times,
                        id::cmap_track_add_track_type_prefix, id::undocumented_order_trackers}),
       &SeveralTrackers);

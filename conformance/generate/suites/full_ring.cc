@@ -90,7 +90,7 @@ void AddFullRingProperties(std::vector<Property>& out) {
       clauses, &ManyEvents)
       .table = 2;
   add("abandoned",
-      "a connection with more events than its ring buffer holds is finalized; others stay open",
+      "one of several connections is finalized while its pending events exceed its ring buffer",
       clauses, &FinalizeWithQueuedEvents)
       .table = 2;
 }

@@ -181,28 +181,31 @@ void AddIterationProperties(std::vector<Property>& out) {
     more.insert(more.begin(), each.begin(), each.end());
     return more;
   };
-  add("quiet", "each key with the prefix is returned once if the map does not change",
+  add("quiet", "an iteration over an unchanging map returns each key with the prefix exactly once",
       and_more({id::cmap_iter_init_iterates, id::cmap_iter_init_no_sections,
                 id::cmap_iter_next_no_sections, id::cmap_iter_finalize_returns,
                 id::cmap_iter_finalize_handle, id::undocumented_iter_order}),
       &IterateUnchangedMap);
-  add("all-keys", "a NULL or empty prefix returns every key of the map",
+  add("all-keys", "an iteration with a NULL or empty prefix returns every key in the map",
       and_more({id::cmap_iter_init_all_keys}), &IterateWholeMap);
   add("several", "several iterators on two connections do not affect each other",
       and_more({id::cmap_iter_finalize_returns}), &SeveralIterators);
   add("changes",
-      "while keys and trackers are added and deleted, each remaining key is returned once",
+      "an iteration returns each existing key once, even if trackers or other keys are added or "
+      "deleted",
       and_more({id::cmap_iter_init_iterates}), &ChangeKeysDuringIteration);
   add("modified", "values change during the iteration", each, &IterateWhileValuesChange);
-  add("handles", "iterator handles that are finalized, invalid, or from another connection",
+  add("handles",
+      "the client passes iterator handles that are finalized, invalid, or from another connection",
       {id::cmap_iter_next_iter_handle, id::cmap_iter_finalize_iter_handle,
        id::cmap_iter_finalize_frees, id::undocumented_invalid_iterator},
       &IteratorHandles);
-  add("arguments", "prefixes that are too long, and NULL output pointers",
+  add("arguments",
+      "the iterator functions are called with overlong prefixes and NULL output pointers",
       {id::undocumented_iter_init_long_prefix, id::undocumented_null_output,
        id::cmap_iter_next_iter_handle},
       &IterationArguments, false);
-  add("service-gone", "iterating after the service was killed or restarted",
+  add("service-gone", "the client iterates after the service was killed or restarted",
       {id::cmap_iter_init_errors_CS_ERR_LIBRARY, id::cmap_iter_next_errors_CS_ERR_LIBRARY,
        id::cmap_iter_finalize_errors_CS_ERR_LIBRARY},
       &IterationServiceGone);

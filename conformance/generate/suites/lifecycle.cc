@@ -225,37 +225,39 @@ void CallWithFinalizedHandle(Script& s) {
 
 void AddLifecycleProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "lifecycle");
-  add("initialize/several", "several connections, each with its own events",
+  add("initialize/several", "each of several connections receives only its own events",
       {id::cmap_initialize_returns, id::cmap_initialize_connects, id::cmap_initialize_several,
        id::cmap_initialize_handle_identifies},
       &InitializeSeveral);
   add("initialize/service-gone",
-      "cmap_initialize when the service is killed, suspended or restarted",
+      "cmap_initialize is called after the service was killed, suspended or restarted",
       {id::cmap_initialize_returns, id::cmap_initialize_errors_CS_ERR_LIBRARY},
       &InitializeServiceGone);
-  add("initialize/late", "cmap_initialize when the service is slow to answer",
+  add("initialize/late", "the service is slow to answer cmap_initialize",
       {id::cmap_initialize_returns}, &InitializeWithDelayedAccept);
-  add("initialize/again", "cmap_initialize after cmap_finalize, several times",
+  add("initialize/again", "the client repeatedly finalizes its connection and opens a new one",
       {id::cmap_initialize_returns, id::cmap_finalize_returns, id::cmap_finalize_closes,
        id::undocumented_memory_left},
       &InitializeAgain);
-  add("many-times", "repeated valid and invalid calls of each function leak nothing",
+  add("many-times",
+      "no function leaks when it is called repeatedly with valid and invalid arguments",
       {id::undocumented_memory_left, id::cmap_finalize_closes}, &RepeatCallsToExposeLeaks);
   add("finalize/events-pending", "pending events are not dispatched after cmap_finalize",
       {id::cmap_finalize_returns, id::cmap_finalize_no_more_callbacks}, &FinalizeWithEventsPending);
   add("finalize/twice", "a connection is finalized twice", {id::cmap_finalize_bad_handle},
       &FinalizeTwice);
-  add("finalize/service-gone", "cmap_finalize when the service is killed, suspended or restarted",
+  add("finalize/service-gone",
+      "cmap_finalize is called after the service was killed, suspended or restarted",
       {id::cmap_finalize_returns, id::undocumented_shared_files_left,
        id::undocumented_shared_files_kept},
       &FinalizeServiceGone);
   add("fd_get/poll", "the descriptor can be polled for pending events",
       {id::cmap_fd_get_returns, id::cmap_fd_get_poll}, &FdGetAndPoll);
   add("fd_get/deleted-tracker",
-      "polling the descriptor while events of deleted trackers are pending",
+      "the client polls the descriptor while events of deleted trackers are pending",
       {id::cmap_fd_get_returns, id::cmap_fd_get_poll, id::undocumented_fd_get_deleted_tracker},
       &FdGetDeletedTracker);
-  add("fd_get/service-gone", "polling the descriptor after the service was killed",
+  add("fd_get/service-gone", "the client polls the descriptor after the service was killed",
       {id::cmap_fd_get_returns}, &FdGetServiceGone);
   add("bad-handle", "every function rejects a handle that was never issued",
       {id::cmap_finalize_bad_handle, id::cmap_get_returns, id::undocumented_invalid_handle},

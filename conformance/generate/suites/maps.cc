@@ -97,17 +97,19 @@ void KilledWhileChoosingMap(Script& s) {
 
 void AddMapProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "maps");
-  add("apart", "the two maps share no keys",
+  add("apart", "the configuration map and the statistics map have no keys in common",
       {id::cmap_initialize_map_returns, id::cmap_initialize_map_connects,
        id::cmap_initialize_map_several, id::cmap_initialize_map_handle_identifies,
        id::cmap_initialize_map_icmap, id::cmap_initialize_map_stats, id::undocumented_stats_map},
       &UseBothMaps);
   add("tracked",
-      "statistics are tracked by key for modifications, and by prefix for additions and deletions",
+      "in the statistics map, key trackers report modifications, and prefix trackers report "
+      "additions and deletions",
       {id::cmap_track_add_notes_stats_keys, id::cmap_track_add_notes_stats_prefixes}, &TrackedMaps);
-  add("unknown", "an unknown map is refused, and later calls still work",
+  add("unknown", "cmap_initialize_map rejects an unknown map, and later calls still work",
       {id::cmap_initialize_map_map, id::undocumented_unknown_map}, &UnknownMap);
-  add("service-gone", "connecting to either map after the service was killed and restarted",
+  add("service-gone",
+      "the client connects to a map after the service was killed, and again after it restarted",
       {id::cmap_initialize_map_errors_CS_ERR_LIBRARY}, &MapsServiceGone);
   // This property does not run live, because only simulated runs show a connection's leftovers.
   add("cut-off", "nothing leaks if the service dies during cmap_initialize_map",

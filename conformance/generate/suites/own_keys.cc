@@ -255,17 +255,20 @@ void AddOwnKeyProperties(std::vector<Property>& out) {
   };
   add("settings", "each totem setting appears under runtime.config", {id::cmap_keys_runtime_config},
       &own_keys::ChangeTotemSettings, Services::kWithOwnKeys, 3);
-  add("version", "a new configuration version is broadcast, counted and recorded",
+  add("version",
+      "changing totem.config_version updates the node's version and the message counters under "
+      "runtime.*",
       {id::cmap_keys_runtime_services, id::cmap_keys_runtime_config_version},
       &own_keys::ChangeConfigVersion, Services::kWithOwnKeys, 3);
   add("read-only",
-      "clients cannot change corosync's read-only keys, but can change neighbouring keys",
+      "clients cannot change corosync's read-only keys, but can change keys with similar names",
       {id::cmap_set_returns}, &own_keys::TryChangingReadOnlyKeys, Services::kWithOwnKeys, 1);
   add("changed", "a client sees each change that the daemon makes to its own keys",
       {id::cmap_get_value}, &own_keys::LetServiceChangeKeys, Services::kAll, 1);
   add("force-gather", "a client forces the daemon into the GATHER state",
       {id::cmap_keys_runtime_force_gather}, &own_keys::ForceGather, Services::kCorosync, 3);
-  add("users", "setting a key grants a user or group access, and deleting it revokes the access",
+  add("users",
+      "setting a uidgid key grants access to a user or group, and deleting the key revokes it",
       {id::cmap_keys_uidgid}, &own_keys::ConnectAsOtherUsers, Services::kCorosync, 3);
 }
 

@@ -239,39 +239,40 @@ void AddPartProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "parts");
   const Clauses characters = {id::cmap_set_returns, id::cmap_set_key_characters, id::cmap_get_value,
                               id::undocumented_set_key_characters};
-  add("characters/first", "each character at the start of a key name", characters,
+  add("characters/first", "each character is tried at the start of a key name", characters,
       &UseEachCharacterInNames<0>);
-  add("characters/middle", "each character in the middle of a key name", characters,
+  add("characters/middle", "each character is tried in the middle of a key name", characters,
       &UseEachCharacterInNames<1>);
-  add("characters/last", "each character at the end of a key name", characters,
+  add("characters/last", "each character is tried at the end of a key name", characters,
       &UseEachCharacterInNames<2>);
-  add("name-lengths", "key names at and beyond the minimum and maximum length",
+  add("name-lengths", "the client uses key names whose lengths are at and beyond the limits",
       {id::cmap_set_returns, id::cmap_set_key_length, id::cmap_set_key_limits, id::cmap_get_returns,
        id::cmap_delete_returns, id::cmap_inc_returns, id::cmap_dec_returns,
        id::cmap_track_add_returns, id::cmap_iter_init_returns},
       &NameLengths);
   add("value-limits",
-      "the minimum and maximum of each type, read into sufficient and insufficient buffers",
+      "the minimum and maximum values of each type are read into buffers of various sizes",
       {id::cmap_set_returns, id::cmap_get_value, id::cmap_get_no_value, id::cmap_get_short_buffer,
        id::cmap_get_length_checked},
       &ValueLimits);
-  add("counting", "each type is incremented and decremented, within its limits and beyond",
+  add("counting", "values of each type are incremented and decremented, with and without overflow",
       {id::cmap_inc_increases, id::cmap_inc_overflow, id::cmap_inc_types, id::cmap_dec_decreases,
        id::cmap_dec_overflow, id::cmap_dec_types},
       &IncrementAndDecrementEachType);
   add("pairs-of-types", "a key of each type is read with each typed getter",
       {id::cmap_get_shortcuts_other_type}, &PairsOfTypes);
-  add("tracked", "key and prefix trackers report each kind of change for each type",
+  add("tracked",
+      "key trackers and prefix trackers report every kind of change to values of every type",
       {id::cmap_track_add_track_type_add, id::cmap_track_add_track_type_delete,
        id::cmap_track_add_track_type_modify, id::cmap_track_add_callback_new_value,
        id::cmap_track_add_callback_old_value},
       &TrackedChanges);
   add("modes", "an event is dispatched in each mode", {id::cmap_dispatch_dispatches},
       &DispatchInEachMode);
-  add("iterated", "keys of each type are iterated with several prefixes",
+  add("iterated", "the client iterates over keys of each type, using several prefixes",
       {id::cmap_iter_init_prefix, id::cmap_iter_next_type, id::cmap_iter_next_value_len},
       &IteratedTypes);
-  add("maps", "operations that would reveal a mix-up of the two maps",
+  add("maps", "the library does not confuse the configuration map with the statistics map",
       {id::cmap_iter_init_prefix, id::cmap_initialize_map_stats, id::cmap_initialize_map_icmap,
        id::cmap_track_add_notes_stats_keys, id::cmap_track_add_notes_stats_prefixes,
        id::undocumented_stats_map},

@@ -95,9 +95,11 @@ void AddReusedSlotProperties(std::vector<Property>& out) {
       {id::cmap_track_delete_removes, id::cmap_track_delete_bad_handle,
        id::cmap_track_add_notify_fn},
       &TrackerSlot);
-  add("tracker-in-callback", "a callback replaces its tracker while more of its events are pending",
+  add("tracker-in-callback",
+      "a callback replaces its tracker while the old tracker still has events pending",
       {id::cmap_track_delete_removes, id::cmap_track_delete_bad_handle}, &TrackerSlotInCallback);
-  add("iterator", "an iterator is created after another was finalized early",
+  add("iterator",
+      "an iterator is created after another one was finalized before it reached the end",
       {id::cmap_iter_finalize_frees, id::cmap_iter_next_next}, &IteratorSlot);
   add("connection", "a connection is opened after another was finalized with events pending",
       {id::cmap_finalize_handle_not_reused, id::cmap_finalize_no_more_callbacks}, &ConnectionSlot);

@@ -87,8 +87,8 @@ void AddUnusualClientProperties(std::vector<Property>& out) {
   AddForEachMode(out, "arguments-last",
                  "a callback reads its arguments after making each kind of call", CallbackClauses(),
                  &CallsInCallbacks, {.promise = DispatchPromise::kNone});
-  AddForEachMode(out, "high-descriptors", "all descriptors are above 1,024", CallbackClauses(),
-                 &HighDescriptors, {.promise = DispatchPromise::kNone});
+  AddForEachMode(out, "high-descriptors", "the library's file descriptors have numbers above 1,024",
+                 CallbackClauses(), &HighDescriptors, {.promise = DispatchPromise::kNone});
   PropertyAdder(out, "connections")(
       "fork", "a child process of the client exits while connections are open",
       {id::cmap_dispatch_one, id::cmap_set_returns, id::cmap_iter_next_next},

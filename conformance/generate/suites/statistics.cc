@@ -130,7 +130,7 @@ void TrackConnectionStatistics(Script& s) {
 
 void AddStatisticsProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "statistics");
-  add("listed", "the documented statistics exist, and cannot be changed",
+  add("listed", "the documented statistics exist and are read-only",
       {id::cmap_keys_stats_srp, id::cmap_keys_stats_knet, id::cmap_keys_stats_knet_retries,
        id::cmap_keys_stats_ipcs, id::cmap_keys_stats_read_only, id::undocumented_stats_types},
       &ReadListedStatistics);
@@ -141,7 +141,9 @@ void AddStatisticsProperties(std::vector<Property>& out) {
       &IteratedStatistics);
   add("cleared", "setting a stats.clear key clears the corresponding statistics",
       {id::cmap_keys_stats_clear}, &ClearStatistics);
-  add("told", "trackers are notified when connections open and close, and when their count changes",
+  add("told",
+      "trackers are notified when a connection opens or closes, and when the connection count "
+      "changes",
       {id::cmap_keys_stats_tracked_key, id::cmap_keys_stats_tracked_prefix},
       &TrackConnectionStatistics);
 }

@@ -51,11 +51,12 @@ void AddForEachMode(std::vector<Property>& out, std::string_view name, std::stri
     Clauses clauses = in_each;
     if (modes.promise != DispatchPromise::kNone) clauses.insert(clauses.begin(), row.clause);
     clauses.insert(clauses.end(), row.more.begin(), row.more.end());
-    out.push_back({.name = "dispatch/" + row.word + "/" + std::string(name),
-                   .clauses = std::move(clauses),
-                   .sentence = DispatchModeName(row.mode) + " when " + std::string(sentence),
-                   .write = write,
-                   .mode = row.mode});
+    out.push_back(
+        {.name = "dispatch/" + row.word + "/" + std::string(name),
+         .clauses = std::move(clauses),
+         .sentence = std::string(sentence) + " (dispatch mode " + DispatchModeName(row.mode) + ")",
+         .write = write,
+         .mode = row.mode});
   }
 }
 

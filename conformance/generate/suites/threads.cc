@@ -187,28 +187,34 @@ void FaultsInSeveralTasks(Script& s) {
 
 void AddThreadProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "threads", TargetNeeds::kTasks);
-  add("one-handle", "requests of several tasks on one handle are linearizable",
+  add("one-handle", "requests that several threads make on one handle are linearizable",
       {id::cmap_set_returns, id::cmap_get_returns}, &RequestOverSharedHandle);
-  add("one-handle-dispatched", "several tasks make requests and dispatch on one handle",
+  add("one-handle-dispatched",
+      "several threads use one handle to make requests and to dispatch events",
       {id::cmap_track_add_notify_fn, id::cmap_dispatch_all}, &DispatchOverSharedHandle);
-  add("several-handles", "several tasks each use their own handle",
+  add("several-handles", "each of several threads uses its own handle",
       {id::cmap_initialize_returns, id::cmap_track_add_notify_fn}, &CallOverSeparateHandles);
-  add("initialize-at-once", "several tasks open their first connections concurrently",
+  add("initialize-at-once", "several threads open their first connections concurrently",
       {id::cmap_initialize_returns}, &InitializeAtOnce);
   add("blocking-beside",
-      "one task dispatches BLOCKING while another changes keys, dispatches and deletes trackers",
+      "one thread waits in CS_DISPATCH_BLOCKING mode while another changes keys, deletes trackers "
+      "and calls cmap_dispatch",
       {id::cmap_dispatch_blocking}, &BlockingInOtherTask);
-  add("finalize-beside-one", "a connection is finalized while another task dispatches ONE",
+  add("finalize-beside-one",
+      "one thread finalizes a connection while another calls cmap_dispatch with CS_DISPATCH_ONE",
       {id::cmap_finalize_returns, id::undocumented_dispatch_finalize_in_another_task},
       &FinalizeDuringOtherTasksCalls<kDispatchOne>);
-  add("finalize-beside-all", "a connection is finalized while another task dispatches ALL",
+  add("finalize-beside-all",
+      "one thread finalizes a connection while another calls cmap_dispatch with CS_DISPATCH_ALL",
       {id::cmap_finalize_returns}, &FinalizeDuringOtherTasksCalls<kDispatchAll>);
   add("finalize-beside-blocking",
-      "a connection is finalized while another task dispatches BLOCKING",
+      "one thread finalizes a connection while another calls cmap_dispatch with "
+      "CS_DISPATCH_BLOCKING",
       {id::cmap_finalize_returns, id::undocumented_dispatch_finalize_in_another_task},
       &FinalizeDuringOtherTasksCalls<kDispatchBlocking>);
   add("finalize-beside-one-nonblocking",
-      "a connection is finalized while another task dispatches ONE_NONBLOCKING",
+      "one thread finalizes a connection while another calls cmap_dispatch with "
+      "CS_DISPATCH_ONE_NONBLOCKING",
       {id::cmap_finalize_returns}, &FinalizeDuringOtherTasksCalls<kDispatchOneNonblocking>);
   const PropertyAdder add_in_one_task(out, "threads", TargetNeeds::kVirtualClock);
   add_in_one_task("handlers", "a signal handler makes requests while a call is in progress",
@@ -218,10 +224,12 @@ void AddThreadProperties(std::vector<Property>& out) {
 void AddFaultProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "faults", TargetNeeds::kVirtualClock);
   const Clauses clauses = {id::cmap_initialize_returns, id::cmap_set_returns};
-  add("one-task", "results after a fault are consistent with what the affected calls may have done",
+  add("one-task",
+      "after a fault, later results are consistent with each failed call either taking effect or "
+      "not",
       clauses, &FaultsInOneTask);
   const PropertyAdder add_with_tasks(out, "faults", TargetNeeds::kTasks);
-  add_with_tasks("several-tasks", "faults are injected while several tasks make calls", clauses,
+  add_with_tasks("several-tasks", "faults are injected while several threads make calls", clauses,
                  &FaultsInSeveralTasks);
 }
 

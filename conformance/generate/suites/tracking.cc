@@ -143,17 +143,18 @@ void AddTrackingProperties(std::vector<Property>& out) {
                        id::cmap_track_add_key_name, id::undocumented_track_add_empty_track_type,
                        id::undocumented_track_add_null_key}),
       &TrackAnyNameWithAnyMask);
-  add("values", "old and new values of every type and size",
+  add("values", "callbacks receive the correct old and new values for every type and size",
       CallbackClauses({id::cmap_track_add_callback_unset_fields}), &TrackedValues);
-  add("invalid-mask", "a mask with undefined bits", {id::cmap_track_add_invalid_track_type},
-      &InvalidMasks);
-  add("null-arguments", "a NULL callback, or a NULL pointer for the track handle",
+  add("invalid-mask", "cmap_track_add is called with a mask that has undefined bits set",
+      {id::cmap_track_add_invalid_track_type}, &InvalidMasks);
+  add("null-arguments",
+      "cmap_track_add is called with NULL for the callback or for the track handle pointer",
       {id::cmap_track_add_invalid_notify_fn, id::undocumented_null_output}, &NullArguments);
-  add("names", "key names of all lengths, and invalid names",
+  add("names", "cmap_track_add is called with key names of all lengths and with invalid names",
       {id::cmap_track_add_returns, id::cmap_track_add_handle, id::cmap_track_add_cmap_track_handle,
        id::undocumented_track_add_long_key},
       &TrackedNames);
-  add("unchanged", "setting a key to its current value reports nothing",
+  add("unchanged", "setting a key to its current value does not notify trackers",
       CallbackClauses({id::cmap_track_add_track_type_modify}), &SetUnchangedValues);
   add("combined",
       "trackers with various masks report changes made by typed setters, cmap_inc and cmap_dec",
@@ -165,9 +166,9 @@ void AddTrackingProperties(std::vector<Property>& out) {
   add("deleted-twice", "a tracker is deleted twice", {id::cmap_track_delete_bad_handle},
       &DeleteTrackerTwice);
   add("deleted-by-invalid-handle",
-      "cmap_track_delete with a track handle that does not belong to the connection",
+      "cmap_track_delete is called with a track handle that does not belong to the connection",
       {id::cmap_track_delete_bad_handle}, &DeleteTrackerWithInvalidHandle);
-  add("service-gone", "adding and deleting trackers after the service was killed",
+  add("service-gone", "the client adds and deletes trackers after the service was killed",
       {id::cmap_track_add_errors_CS_ERR_LIBRARY, id::cmap_track_delete_errors_CS_ERR_LIBRARY},
       &TrackingServiceGone);
 }

@@ -115,12 +115,12 @@ Clauses ClausesOfEachShortcut(std::string_view page, Clauses more) {
 
 void AddTypedProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "typed");
-  add("round-trip", "each typed setter and getter stores and returns its type",
+  add("round-trip", "each typed getter returns the value that the matching typed setter stored",
       ClausesOfEachShortcut(
           "cmap_set", ClausesOfEachShortcut("cmap_get", {id::cmap_get_value, id::cmap_get_not_exist,
                                                          id::cmap_get_shortcuts_other_type})),
       &TypedRoundTrip);
-  add("every-byte", "every byte of a number or string is preserved",
+  add("every-byte", "the typed setters and getters preserve every byte of a number or string",
       ClausesOfEachShortcut("cmap_set", ClausesOfEachShortcut("cmap_get", {id::cmap_set_returns,
                                                                            id::cmap_get_value})),
       &RoundTripBytePatterns);
@@ -128,13 +128,13 @@ void AddTypedProperties(std::vector<Property>& out) {
       ClausesOfEachShortcut(
           "cmap_get", {id::cmap_get_shortcuts_other_type, id::cmap_get_shortcuts_string_allocated}),
       &GetWithEveryShortcut);
-  add("arguments", "typed setters and getters with NULL arguments and invalid key names",
+  add("arguments", "typed setters and getters are called with NULL arguments and invalid key names",
       {id::cmap_set_unspecified, id::cmap_get_unspecified, id::cmap_set_key_length,
        id::undocumented_looked_up_name},
       &TypedArguments);
-  add("null-output", "a NULL output pointer for the value", {id::undocumented_null_output},
-      &NullOutput, false);
-  add("service-gone", "typed setters and getters after the service was killed",
+  add("null-output", "a typed getter is called with a NULL output pointer",
+      {id::undocumented_null_output}, &NullOutput, false);
+  add("service-gone", "typed setters and getters are called after the service was killed",
       {id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_get_errors_CS_ERR_LIBRARY}, &TypedServiceGone);
 }
 

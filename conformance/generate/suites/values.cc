@@ -244,7 +244,7 @@ Clauses ClausesOfEachType(std::string_view page, uint32_t count, Clauses more) {
 void AddValueProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "values");
   add("round-trip",
-      "cmap_get returns the type, length and bytes that were set, with buffers of any size",
+      "cmap_get returns the stored type, length and bytes, and respects the buffer size",
       {id::cmap_set_returns, id::cmap_set_stores, id::cmap_set_handle, id::cmap_get_returns,
        id::cmap_get_value, id::cmap_get_no_value, id::cmap_get_type_null,
        id::cmap_get_length_checked, id::cmap_get_short_buffer, id::cmap_get_not_exist,
@@ -253,39 +253,44 @@ void AddValueProperties(std::vector<Property>& out) {
        id::undocumented_outputs_after_error},
       &RoundTrip);
   add("each-type",
-      "each type is set and read back, and each integer type is incremented and decremented",
+      "a value of each type is set and read back, and integers are also incremented and "
+      "decremented",
       ClausesOfEachType(
           "cmap_set", kTypeCount,
           ClausesOfEachType("cmap_get", kTypeCount,
                             ClausesOfEachType("cmap_inc", kIntegerTypes,
                                               ClausesOfEachType("cmap_dec", kIntegerTypes, {})))),
       &UseEachValueType);
-  add("again", "a key is set again with the same value, another type or another length",
+  add("again",
+      "a key is overwritten with the same value, or with a value of a different type or length",
       {id::cmap_set_returns, id::cmap_get_value}, &SetSameKeyAgain);
-  add("names", "key names of 0 to 300 characters, and names with invalid characters",
+  add("names",
+      "the client uses key names of 0 to 300 characters, and names with invalid characters",
       {id::cmap_set_key_length, id::cmap_set_key_limits, id::cmap_set_key_characters,
        id::cmap_get_value, id::cmap_get_not_exist, id::cmap_delete_not_exist,
        id::cmap_inc_not_exist, id::cmap_dec_not_exist, id::undocumented_looked_up_name,
        id::undocumented_set_key_characters},
       &UseAnyKeyNames);
-  add("lengths", "values with valid and invalid lengths for their type",
+  add("lengths", "cmap_set is called with valid and invalid value lengths for each type",
       {id::cmap_set_returns, id::cmap_get_value, id::undocumented_set_value_length},
       &SetValuesOfAnyLength);
-  add("large", "values that are too large for the map or the transport",
+  add("large", "cmap_set is called with values that are too large for the map or the transport",
       {id::undocumented_set_value_length}, &SetOversizedValue);
-  add("huge-buffer", "a buffer of more than a mebibyte", {id::cmap_get_returns}, &HugeBuffer,
-      false);
-  add("counting", "cmap_inc and cmap_dec at the limits of every type",
+  add("huge-buffer", "cmap_get is called with a buffer larger than 1 MiB", {id::cmap_get_returns},
+      &HugeBuffer, false);
+  add("counting",
+      "cmap_inc and cmap_dec are applied to the minimum and maximum values of every type",
       {id::cmap_inc_returns, id::cmap_inc_handle, id::cmap_dec_returns, id::cmap_dec_handle,
        id::cmap_inc_increases, id::cmap_dec_decreases, id::cmap_inc_overflow, id::cmap_dec_overflow,
        id::cmap_inc_types, id::cmap_dec_types, id::undocumented_adjust_not_an_integer},
       &IncrementAndDecrementAtLimits);
-  add("read-only", "read-only keys, and NULL for a key or a value",
+  add("read-only",
+      "the client tries to change read-only keys, and passes NULL as the key or the value",
       {id::cmap_set_read_only, id::cmap_delete_read_only, id::cmap_inc_read_only,
        id::cmap_dec_read_only, id::cmap_set_unspecified, id::cmap_get_unspecified,
        id::cmap_delete_unspecified, id::cmap_inc_unspecified, id::cmap_dec_unspecified},
       &ChangeReadOnlyKeysAndPassNull);
-  add("service-gone", "operations on keys after the service was killed or restarted",
+  add("service-gone", "the client reads and changes keys after the service was killed or restarted",
       {id::cmap_set_errors_CS_ERR_LIBRARY, id::cmap_get_errors_CS_ERR_LIBRARY,
        id::cmap_delete_errors_CS_ERR_LIBRARY, id::cmap_inc_errors_CS_ERR_LIBRARY,
        id::cmap_dec_errors_CS_ERR_LIBRARY},

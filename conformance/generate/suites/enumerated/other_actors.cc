@@ -168,17 +168,19 @@ Plans PlansChangingStateInOtherThread(const GenerateOptions& options) {
 
 void AddOtherActors(std::vector<Property>& out) {
   PropertyAdder(out, "enumerated/actors")(
-      "doubled-trackers", "each tracker is added twice, with a tracker of an unused key in between",
+      "doubled-trackers",
+      "each tracker is added twice, and a tracker for an unused key is added in between",
       CallbackClauses({id::cmap_track_add_several_times}), nullptr)
       .small_plans = &actors::DoubledTrackers;
   const PropertyAdder add(out, "enumerated/actors", TargetNeeds::kTasks);
   const Clauses clauses = {id::cmap_get_returns, id::cmap_dispatch_all};
-  add("moved-calls", "every second call is made by another thread", clauses, nullptr).small_plans =
-      &actors::PlansWithAlternateCallsInThreads;
+  add("moved-calls", "every second call is made from a different thread", clauses, nullptr)
+      .small_plans = &actors::PlansWithAlternateCallsInThreads;
   add("ended-thread", "the thread that opened the connection exits before the other calls are made",
       clauses, nullptr)
       .small_plans = &actors::PlansConnectingInEndedThread;
-  add("changed-state", "a thread sees what another thread has changed in a connection",
+  add("changed-state",
+      "changes that one thread makes through a connection are visible to other threads",
       {id::cmap_context_get_returns_context, id::cmap_get_value}, nullptr)
       .small_plans = &actors::PlansChangingStateInOtherThread;
 }

@@ -303,25 +303,26 @@ void AddServicePlans(std::vector<Property>& out) {
     property.small_plans = plans;
     return property;
   };
-  add("iteration", "each kind of change is made at each position of an iterator",
+  add("iteration", "each kind of change is made to the map at each step of an iteration",
       {id::cmap_iter_next_next, id::cmap_iter_init_iterates}, &of_service::ChangedConfiguration);
   add("iteration-of-statistics",
-      "a client connects, disconnects or clears the statistics at each position of an iterator",
+      "at each step of an iteration, a client connects, disconnects or clears the statistics",
       {id::cmap_iter_next_returns}, &of_service::ChangedStatistics);
-  add("names", "each function is passed names that contain each byte value",
+  add("names", "each function is called with key names that cover all byte values",
       {id::cmap_set_returns, id::cmap_set_key_characters}, &of_service::KeyNamePlans);
   add("values",
-      "each function is passed strings with each byte value, and with their terminating NUL",
+      "the client sets string and binary values that cover all byte values, including NUL",
       {id::cmap_set_returns, id::cmap_get_value}, &of_service::ValuePlans);
   add("listed-keys", "each key that an iteration returns can be read", {id::cmap_get_value},
       &of_service::KeyListingPlans);
-  add("connection-counters", "the counters of a connection match its requests and events",
+  add("connection-counters",
+      "a connection's statistics match its actual numbers of requests and events",
       {id::cmap_keys_stats_connection}, &of_service::ConnectionCounterPlans);
-  add("without-knet", "keys can be listed, read and cleared on a corosync without knet",
+  add("without-knet",
+      "keys can be listed and read, and statistics cleared, when corosync runs without knet",
       {id::cmap_get_value}, &of_service::PlansWithoutKnet)
       .is_optional = true;
-  add("silent-client",
-      "the service keeps serving other clients while one client stalls at each point",
+  add("silent-client", "the service keeps serving other clients, no matter where one client stalls",
       {id::cmap_initialize_returns, id::cmap_set_returns}, &of_service::SilentClientPlans);
   add("backlog", "no event is lost if 20,000 are pending, or if 5,000 stay pending for a day",
       CallbackClauses({id::cmap_dispatch_blocking}), &of_service::BacklogPlans);

@@ -272,32 +272,35 @@ void AddThreadPairs(std::vector<Property>& out) {
   const PropertyAdder adder(out, "enumerated/threads", TargetNeeds::kTasks);
   const auto add = [&adder](std::string_view name, const std::string& state,
                             std::vector<pairs::Hold> holds, size_t single) {
-    adder(name, "a thread makes each kind of call while another " + state,
+    adder(name, "each kind of call is made when another thread " + state,
           {id::cmap_get_returns, id::cmap_dispatch_all}, nullptr)
         .small_plans = std::bind_front(&pairs::PlansForHoldsAndCalls, std::move(holds), single);
   };
   std::vector<pairs::Hold> callbacks;
   for (const int32_t mode : kDispatchModes)
     callbacks.emplace_back(std::bind_front(&pairs::AddCallDuringCallback, mode));
-  add("callback", "is in a callback", std::move(callbacks), std::size(kDispatchModes));
-  add("event", "waits for an event",
+  add("callback", "is running a callback", std::move(callbacks), std::size(kDispatchModes));
+  add("event", "is waiting for an event",
       {std::bind_front(&pairs::AddCallDuringWaitForEvent, kDispatchOne),
        std::bind_front(&pairs::AddCallDuringWaitForEvent, kDispatchBlocking)},
       2);
-  add("reply", "waits for a reply", pairs::HoldsInRequests(), 1);
-  add("connecting", "connects",
+  add("reply", "is waiting for a reply", pairs::HoldsInRequests(), 1);
+  add("connecting", "is connecting",
       {std::bind_front(&pairs::AddCallDuringWaitForService, FaultKind::kServiceAcceptDelay,
                        pairs::Steps{Initialize(pairs::kNew + 1)})},
       1);
   add("ended", "has exited", {&pairs::AddCallAfterThreadEnded}, 1);
-  adder("lockstep", "two threads alternate at each memory copy",
+  adder("lockstep",
+        "two threads make calls concurrently, with a thread switch at every memory copy",
         {id::cmap_get_returns, id::cmap_set_returns}, nullptr)
       .small_plans = &pairs::LockstepPlans;
-  PropertyAdder(out, "enumerated")("signal-in-wait", "a signal is handled while a call waits",
+  PropertyAdder(out, "enumerated")("signal-in-wait",
+                                   "a signal handler runs while a call is blocked",
                                    {id::undocumented_process_signal_in_wait}, nullptr)
       .small_plans = &pairs::SignalsInWaits;
   PropertyAdder(out, "enumerated")(
-      "death-under-signals", "a call detects that the service died, despite periodic signals",
+      "death-under-signals",
+      "a call detects that the service died, even if signals keep interrupting it",
       {id::cmap_get_errors_CS_ERR_LIBRARY, id::cmap_dispatch_errors_CS_ERR_LIBRARY}, nullptr)
       .small_plans = &pairs::DeathsUnderSignals;
 }

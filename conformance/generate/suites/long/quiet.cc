@@ -46,10 +46,10 @@ void QuietClient(Script& s) {
 
 void AddQuietProperties(std::vector<Property>& out) {
   const PropertyAdder add(out, "connections", TargetNeeds::kVirtualClock);
-  Property& quiet =
-      add("quiet", "connections, trackers, iterators and keys survive while the client is idle",
-          CallbackClauses({id::cmap_dispatch_one, id::cmap_iter_next_next, id::cmap_set_returns}),
-          &QuietClient);
+  Property& quiet = add(
+      "quiet", "connections, trackers, iterators and keys remain valid while the client is idle",
+      CallbackClauses({id::cmap_dispatch_one, id::cmap_iter_next_next, id::cmap_set_returns}),
+      &QuietClient);
   quiet.table = 3;
   quiet.gets_faults = false;
 }

@@ -309,7 +309,7 @@ void AddLongProperties(std::vector<Property>& out) {
   add("connections", "hundreds of connections are opened and closed while an old one stays open",
       {id::cmap_initialize_returns, id::cmap_finalize_handle_not_reused}, &RepeatConnections);
   add("connections-without-service",
-      "a connection works after hundreds of attempts that found no service",
+      "the client can connect after hundreds of attempts failed because the service was down",
       {id::cmap_initialize_returns, id::cmap_initialize_errors_CS_ERR_LIBRARY},
       &ConnectionsWithoutService);
   add("refused-connections",
@@ -327,14 +327,15 @@ void AddLongProperties(std::vector<Property>& out) {
       {id::undocumented_memory_in_use, id::undocumented_process_signals,
        id::undocumented_process_descriptors, id::undocumented_process_settings},
       &RepeatRequests, /*live=*/false);
-  add("changes/one", "hundreds of dispatches in mode ONE each deliver an event",
+  add("changes/one",
+      "the client dispatches hundreds of events, one at a time, with CS_DISPATCH_ONE",
       {id::cmap_dispatch_one}, &RepeatChanges)
       .mode = kDispatchOne;
   add("changes/one-nonblocking",
-      "hundreds of dispatches in mode ONE_NONBLOCKING each deliver an event",
+      "the client dispatches hundreds of events, one at a time, with CS_DISPATCH_ONE_NONBLOCKING",
       {id::cmap_dispatch_one_nonblocking}, &RepeatChanges, /*live=*/false)
       .mode = kDispatchOneNonblocking;
-  add("signals", "hundreds of signals arrive while one call waits",
+  add("signals", "hundreds of signals arrive while a single call is blocked",
       {id::cmap_dispatch_one, id::cmap_get_returns, id::cmap_initialize_returns,
        id::undocumented_process_signal_in_wait},
       &RepeatSignals);
