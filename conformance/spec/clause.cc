@@ -88,7 +88,7 @@ Pages ReadFailsIn(FieldReader& fields, const Pages& usual) {
     if (const auto op = ParseOp(word)) {
       pages.push_back(PageOf(*op));
     } else if (word != "own cases") {
-      fields.Refuse("fails_in", "expected step operations, \"own cases\" or \"any plan\"");
+      fields.Refuse("fails_in", "expected the name of an operation, \"own cases\" or \"any plan\"");
     }
   }
   return pages;
@@ -105,7 +105,7 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
   clause.text = fields.Text("text");
   const auto* const level = std::ranges::find(kLevels, fields.TextOr("level", usual_level));
   if (level == std::end(kLevels))
-    fields.Refuse("level", "expected one of must, should, undocumented");
+    fields.Refuse("level", "expected \"must\", \"should\" or \"undocumented\"");
   clause.level = static_cast<ClauseLevel>(level - kLevels);
   clause.sentence = fields.TextOr("sentence", "");
   clause.sha256 = fields.TextOr("sha256", "");
@@ -120,7 +120,7 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
   clause.offered = fields.TextOr("offered", "");
   clause.not_judged = fields.TextOr("not_judged", "");
   if ((clause.id + clause.place + clause.text).find('$') != std::string::npos) {
-    fields.Refuse("id", "the clause uses a $ placeholder that its row does not define");
+    fields.Refuse("id", "the clause uses an undefined $ placeholder");
   }
   if (CountVerdictSources(clause) > 1) {
     fields.Refuse("id", "judged_as, offered and not_judged are mutually exclusive");
@@ -133,9 +133,10 @@ ErrorOr<Clause> ReadClause(const YamlNode& node, const std::string& page,
 ErrorOr<void> CheckJudgedAs(const ClauseRegister& clauses, const Clause& clause) {
   for (const std::string& id : clause.judged_as) {
     const Clause* base = clauses.Find(id);
-    if (base == nullptr) return Error(clause.id + " is judged as " + id + ", which does not exist");
+    if (base == nullptr)
+      return Error(clause.id + ": judged_as names " + id + ", which does not exist");
     if (CountVerdictSources(*base) > 0) {
-      return Error(clause.id + " is judged as " + id + ", which is not itself tested directly");
+      return Error(clause.id + ": judged_as names " + id + ", which is not tested directly");
     }
   }
   return {};
@@ -170,7 +171,9 @@ ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& fi
     for (const YamlNode* entry : fields.Maps("clauses")) {
       const std::vector<YamlNode> nodes = ClausesOf(*entry, *shared, page);
       if (nodes.empty())
-        fields.RefuseAt(*entry, "expected rows, or the name of a list in shared.yaml");
+        fields.RefuseAt(*entry,
+                        "the entry defines no clause; \"each\" must be a non-empty list, and "
+                        "\"shared\" must name a list in shared.yaml");
       for (const YamlNode& node : nodes) {
         auto clause = ReadClause(node, page, level, pages, file.name);
         if (!clause) return Error(clause.error());

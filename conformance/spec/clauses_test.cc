@@ -244,22 +244,23 @@ TEST(ClausesTest, MistakesAreFound) {
   const std::string base = ClauseText("a.base", "");
   EXPECT_EQ(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.base]")), "none");
   EXPECT_EQ(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.bass]")),
-            "a.as is judged as a.bass, which does not exist");
+            "a.as: judged_as names a.bass, which does not exist");
   EXPECT_EQ(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.base]") +
                     ClauseText("a.far", ", judged_as: [a.as]")),
-            "a.far is judged as a.as, which is not itself tested directly");
+            "a.far: judged_as names a.as, which is not tested directly");
   EXPECT_EQ(
       ErrorOf(ClauseText("a.no", ", not_judged: why") + ClauseText("a.as", ", judged_as: [a.no]")),
-      "a.as is judged as a.no, which is not itself tested directly");
+      "a.as: judged_as names a.no, which is not tested directly");
   EXPECT_NE(ErrorOf(base + ClauseText("a.as", ", judged_as: [a.base], offered: cmap_set"))
                 .find("mutually exclusive"),
             std::string::npos);
   EXPECT_EQ(ErrorOf(base + base), "duplicate clause a.base");
   EXPECT_EQ(ErrorOf(ClauseText("a.$x", ", each: [{$x: b}, {$x: b}]")), "duplicate clause a.b");
-  EXPECT_NE(ErrorOf(ClauseText("a.$x", ", each: [{$y: b}]")).find("its row does not define"),
+  EXPECT_NE(ErrorOf(ClauseText("a.$x", ", each: [{$y: b}]")).find("undefined $ placeholder"),
             std::string::npos);
   EXPECT_EQ(ErrorOf("  - shared: erors\n"),
-            "some.yaml:2:5: expected rows, or the name of a list in shared.yaml");
+            "some.yaml:2:5: the entry defines no clause; \"each\" must be a non-empty list, and "
+            "\"shared\" must name a list in shared.yaml");
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ std::string UnknownClause(const std::string& id) {
   const auto near = NearestWord(id, known);
   return "unknown clause " + Quoted(id) +
          (near ? "; did you mean " + Quoted(*near) + "?"
-               : "; `cmapsim explain '*'` lists all of them");
+               : "; `cmapsim explain '*'` lists all clauses");
 }
 
 std::vector<std::string> ReadVersions(FieldReader& fields, std::string_view name) {
@@ -72,7 +72,8 @@ void ReadMended(FieldReader& fields, Expectation& e) {
   if (!IsVersion(version)) {
     fields.Refuse(
         "mended",
-        Quoted(text) + " is not a single version; expected one such as 3.2.0 or libqb 2.1.0");
+        Quoted(text) +
+            " is not a single version; expected a value such as \"3.2.0\" or \"libqb 2.1.0\"");
   }
 }
 
@@ -80,8 +81,8 @@ std::string ReadSince(FieldReader& fields) {
   const std::string text = fields.TextOr("since", "");
   std::string_view version = text;
   if (!text.empty() && (TakeTo(version, " ") != "libqb" || !IsVersion(version)))
-    fields.Refuse("since",
-                  Quoted(text) + " is not a libqb version; expected one such as libqb 2.0.9");
+    fields.Refuse("since", Quoted(text) +
+                               " is not a libqb version; expected a value such as \"libqb 2.0.9\"");
   return std::string(BareVersion(version));
 }
 
@@ -94,7 +95,7 @@ std::vector<std::string> ReadOutcomes(FieldReader& fields) {
         (count != "0 callbacks" && count != "1 callback" && count != "several callbacks")) {
       continue;
     }
-    fields.Refuse("accept", "a comma splits an outcome in two; put the outcome in quotes: " +
+    fields.Refuse("accept", "YAML splits this outcome at its comma; put it in quotes: " +
                                 Quoted(outcomes[i - 1] + ", " + count));
   }
   std::vector<std::string> accepted;
@@ -119,7 +120,7 @@ std::vector<std::string> ReadWords(FieldReader& fields, std::string_view name,
   std::vector<std::string> words = fields.TextsOrNone(name);
   for (const std::string& word : words) {
     if (std::ranges::count(known, word) == 0)
-      fields.Refuse(name, Quoted(word) + ": " + Suggestion(word, known));
+      fields.Refuse(name, "unknown name " + Quoted(word) + "; " + Suggestion(word, known));
   }
   return words;
 }
@@ -145,8 +146,9 @@ void ReadLaterCalls(FieldReader& fields, Expectation& e) {
   words.push_back(kWrongResult);
   e.after = ReadWords(fields, "after", words);
   if (e.calls.empty() && e.in.size() + e.after.size() > 0) {
-    fields.Refuse(e.in.empty() ? "after" : "in",
-                  "the entry must also list the calls that fail, such as calls: [recv]");
+    fields.Refuse(
+        e.in.empty() ? "after" : "in",
+        "the entry must also list the C library calls that fail, as in \"calls: [recv]\"");
   }
 }
 
@@ -156,16 +158,20 @@ void ReadFailedCalls(FieldReader& fields, const std::vector<Situation>& situatio
   e.errnos = ReadWords(fields, "errnos", ErrnoNames());
   e.caller = ReadCaller(fields);
   if (e.caller && e.calls.empty())
-    fields.Refuse("caller", "the entry must also list the calls that fail, such as calls: [recv]");
+    fields.Refuse(
+        "caller",
+        "the entry must also list the C library calls that fail, as in \"calls: [recv]\"");
   const bool needs_calls = !situations.empty() && situations[0].parameter().empty() &&
                            situations[0].row().parameter == SituationParameter::kFailedCall;
   const bool is_anywhere = !e.calls.empty() && fields.Find("situation") == nullptr;
   if (needs_calls && e.calls.empty()) {
-    fields.Refuse("situation",
-                  "the entry must also list the calls that fail, such as calls: [recv]");
+    fields.Refuse(
+        "situation",
+        "the entry must also list the C library calls that fail, as in \"calls: [recv]\"");
   } else if (!needs_calls && !is_anywhere && e.calls.size() + e.errnos.size() > 0) {
     fields.Refuse(e.calls.empty() ? "errnos" : "calls",
-                  "the entry also needs a situation such as errno.in_request, without parentheses");
+                  "an entry with \"calls\" or \"errnos\" needs a situation such as "
+                  "errno.in_request, without a parameter");
   }
 }
 
@@ -196,7 +202,8 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   e.since_libqb = ReadSince(fields);
   const std::string of = fields.TextOr("of", "library");
   e.concerns_service = of == "service";
-  if (!e.concerns_service && of != "library") fields.Refuse("of", "expected library or service");
+  if (!e.concerns_service && of != "library")
+    fields.Refuse("of", "expected \"library\" or \"service\"");
   e.reason = fields.Text("reason");
   e.effect = fields.TextOr("effect", "");
   e.patch = fields.TextOr("patch", "");
@@ -206,7 +213,7 @@ ErrorOr<std::vector<Expectation>> ReadExpectation(const YamlNode& node,
   for (const std::string& place : e.shows) {
     if (place == "shm" || place == "socket" || place == "live shm" || place == "live socket")
       continue;
-    fields.Refuse("shows", "expected shm, socket, live shm or live socket");
+    fields.Refuse("shows", "expected \"shm\", \"socket\", \"live shm\" or \"live socket\"");
   }
   if (!e.clause.empty() && !NamesClause(e)) {
     fields.Refuse("clause", UnknownClause(e.clause));
@@ -238,7 +245,7 @@ std::optional<CallingLibrary> ReadCaller(FieldReader& fields) {
   for (const CallingLibrary library : {CallingLibrary::kLibqb, CallingLibrary::kLibcmap}) {
     if (name == LibraryName(library)) return library;
   }
-  if (!name.empty()) fields.Refuse("caller", "expected libqb or libcmap");
+  if (!name.empty()) fields.Refuse("caller", "expected \"libqb\" or \"libcmap\"");
   return std::nullopt;
 }
 
@@ -359,7 +366,7 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
   Expectations all;
   all.target = fields.Text("target");
   const auto compatible = ParseTruth(fields.TextOr("compatible", "yes"));
-  if (!compatible) fields.Refuse("compatible", "expected yes or no");
+  if (!compatible) fields.Refuse("compatible", "expected \"yes\" or \"no\"");
   all.compatible = compatible.value_or(true);
   all.version = ReadVersion(fields, "version");
   all.libqb = ReadVersion(fields, "libqb");

@@ -78,7 +78,7 @@ TEST(ExpectationsTest, MistakesNameTheirPlace) {
             "e.yaml:2:1: unknown field \"expectation\"; did you mean \"expectations\"?");
   EXPECT_EQ(ErrorOf("target: x\ntarget: y\n"), "e.yaml:2:1: duplicate field \"target\"");
   EXPECT_EQ(ErrorOf("compatible: yes\n"), "e.yaml:1:1: missing field \"target\"");
-  EXPECT_EQ(ErrorOf("target: x\ncompatible: maybe\n"), "e.yaml:2:13: expected yes or no");
+  EXPECT_EQ(ErrorOf("target: x\ncompatible: maybe\n"), "e.yaml:2:13: expected \"yes\" or \"no\"");
   EXPECT_NE(ErrorOf("target: [\n").find("e.yaml:"), std::string::npos);
   const std::string unknown = ErrorOf(
       "target: x\nexpectations:\n"
@@ -88,16 +88,16 @@ TEST(ExpectationsTest, MistakesNameTheirPlace) {
   EXPECT_EQ(
       ErrorOf("target: x\nexpectations:\n  - {clause: cmap_dispatch.one, accept: a, reason: b, "
               "evidence: c, shows: tcp}\n"),
-      "e.yaml:3:75: expected shm, socket, live shm or live socket");
+      "e.yaml:3:75: expected \"shm\", \"socket\", \"live shm\" or \"live socket\"");
   const std::string one =
       "target: x\nexpectations:\n  - {clause: cmap_dispatch.one, accept: a, reason: b, evidence: "
       "c, ";
   EXPECT_EQ(ErrorOf(one + "versions: 3.1.10..3.0.0}\n"),
             "e.yaml:3:78: \"3.1.10..3.0.0\" is not a valid version or range; expected a version "
             "such as 3.1.7, or an ascending range such as 3.0.0..3.1.10");
-  EXPECT_EQ(
-      ErrorOf(one + "mended: soon}\n"),
-      "e.yaml:3:76: \"soon\" is not a single version; expected one such as 3.2.0 or libqb 2.1.0");
+  EXPECT_EQ(ErrorOf(one + "mended: soon}\n"),
+            "e.yaml:3:76: \"soon\" is not a single version; expected a value such as \"3.2.0\" or "
+            "\"libqb 2.1.0\"");
   EXPECT_NE(ErrorOf("target: x\nexpectations:\n  - {clause: cmap_dispatch.one, accept: a}\n")
                 .find("missing field \"reason\""),
             std::string::npos);
@@ -145,6 +145,11 @@ TEST(ExpectationsTest, ASentenceStillNamesItsSituation) {
   }
   EXPECT_EQ(SituationsIn("cmap_set.returns", "a fault struck in the call"), "fault.in_call");
   EXPECT_EQ(SituationsIn("cmap_set.returns", "a signal's handler"), "signal.handler");
+  EXPECT_EQ(SituationsIn("cmap_set.returns", "a signal handler"), "signal.handler");
+  EXPECT_EQ(SituationsIn("cmap_set.returns", "cmap_set, a handle that was never issued"),
+            "handle.never_issued(cmap_set)");
+  EXPECT_EQ(SituationsIn("undocumented.track_add.null_key", "changes, with CMAP_TRACK_PREFIX"),
+            "changes.prefix");
   EXPECT_EQ(
       SituationsIn("cmap_set.errors.CS_ERR_TRY_AGAIN", "The service answers so: it is overloaded."),
       "plan(cmap_set.CS_ERR_TRY_AGAIN.overload)");
@@ -250,7 +255,7 @@ TEST(ExpectationsTest, InAndAfterNameFunctionsOfAnEntryWithCalls) {
   EXPECT_NE(error_of(calls + "in: [cmap_gte]").find("cmap_get"), std::string::npos);
   EXPECT_NE(error_of(calls + "in: [wrong result]"), "");
   EXPECT_EQ(error_of(calls + "caller: libqb"), "");
-  EXPECT_NE(error_of(calls + "caller: libc").find("libqb or libcmap"), std::string::npos);
+  EXPECT_NE(error_of(calls + "caller: libc").find("\"libqb\" or \"libcmap\""), std::string::npos);
   EXPECT_NE(error_of("caller: libqb").find("calls: [recv]"), std::string::npos);
   EXPECT_NE(error_of("after: [cmap_get]").find("calls: [recv]"), std::string::npos);
 }

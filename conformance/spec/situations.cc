@@ -52,7 +52,7 @@ std::string PlanSentence(std::string_view stem) {
   for (const EmbeddedText& plan : kErrorPlanTexts) {
     if (StemOf(plan) == stem) return std::string(FirstComment(plan.text));
   }
-  return "the plan " + std::string(stem);
+  return "the plan is " + std::string(stem);
 }
 
 constexpr size_t kCellWords = 5;
@@ -60,16 +60,15 @@ constexpr size_t kCellWords = 5;
 std::string CellSentence(std::string_view cell) {
   const std::vector<std::string_view> words = SplitAt(cell, '.');
   if (words.size() != kCellWords) return std::string(cell);
-  return std::string(words[0]) +
-         (words[1] == "pending" ? ", an event pending, " : ", nothing pending, ") +
-         std::string(words[2]) + " number " + std::string(words[3]) + " fails with " +
-         std::string(words[4]);
+  return std::string(words[2]) + " call number " + std::string(words[3]) + " fails with " +
+         std::string(words[4]) + (words[1] == "pending" ? " while an" : " while no") +
+         " event is pending (dispatch mode " + std::string(words[0]) + ")";
 }
 
 std::optional<std::string> ErrorIfUnknownWord(std::string_view word,
                                               std::span<const std::string_view> known) {
   if (std::find(known.begin(), known.end(), word) != known.end()) return std::nullopt;
-  return Quoted(word) + ": " + Suggestion(word, known);
+  return Quoted(word) + "; " + Suggestion(word, known);
 }
 
 std::optional<std::string> ErrorIfUnknownWord(std::string_view word,
@@ -86,7 +85,7 @@ std::optional<std::string> ErrorInPlanName(std::string_view stem) {
   if (std::find(stems.begin(), stems.end(), stem) != stems.end()) return std::nullopt;
   const auto near = NearestWord(stem, stems);
   return Quoted(stem) +
-         ": expected the name of a plan in fixtures/plans/errors or fixtures/plans/recorded, "
+         "; expected the name of a plan in fixtures/plans/errors or fixtures/plans/recorded, "
          "without .yaml" +
          (near ? "; did you mean " + Quoted(*near) + "?" : "");
 }
@@ -94,13 +93,14 @@ std::optional<std::string> ErrorInPlanName(std::string_view stem) {
 std::optional<std::string> ErrorInCellName(std::string_view cell) {
   const std::vector<std::string_view> words = SplitAt(cell, '.');
   if (words.size() != kCellWords) {
-    return Quoted(cell) + ": expected MODE.pending or MODE.nothing, then .CALL.NUMBER.ERRNO";
+    return Quoted(cell) +
+           "; expected MODE.pending.CALL.NUMBER.ERRNO or MODE.nothing.CALL.NUMBER.ERRNO";
   }
   if (auto problem = ErrorIfUnknownWord(words[0], DispatchModeNames())) return problem;
   if (auto problem = ErrorIfUnknownWord(words[1], kPending)) return problem;
   if (auto problem = ErrorIfUnknownWord(words[2], LibcCallNames())) return problem;
   if (ParseNumber<int>(words[3]).value_or(0) < 1) {
-    return Quoted(words[3]) + ": expected a positive integer";
+    return Quoted(words[3]) + "; expected a positive integer";
   }
   return ErrorIfUnknownWord(words[4], ErrnoNames());
 }
@@ -178,6 +178,9 @@ std::string Situation::Id() const {
 
 std::string Situation::Sentence() const {
   switch (row().parameter) {
+    case SituationParameter::kMode:
+      if (!parameter_.empty()) return "the dispatch mode is " + parameter_;
+      break;
     case SituationParameter::kPlan:
       return PlanSentence(parameter_);
     case SituationParameter::kDispatchCell:
@@ -192,7 +195,7 @@ std::string Situation::Sentence() const {
       break;
   }
   if (parameter_.empty() || row().sentence.empty()) return parameter_ + std::string(row().sentence);
-  return parameter_ + ", " + std::string(row().sentence);
+  return std::string(row().sentence) + " (" + parameter_ + ")";
 }
 
 ErrorOr<Situation> ParseSituation(std::string_view text) {
@@ -214,7 +217,7 @@ ErrorOr<Situation> ParseSituation(std::string_view text) {
   }
   const std::string_view parameter = text.substr(open + 1, text.size() - open - 2);
   if (const auto problem = ErrorInParameter(row->parameter, parameter)) {
-    return Error("situation " + Quoted(id) + ": unknown parameter " + *problem);
+    return Error("situation " + Quoted(id) + " has an invalid parameter " + *problem);
   }
   return Situation(row->situation, std::string(parameter));
 }

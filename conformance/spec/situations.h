@@ -3,10 +3,10 @@
 //
 //   Situation s = SituationId::kOnlyDeletedTrackers;
 //   s.Id()        // "deleted_tracker.only"
-//   s.Sentence()  // "only events of deleted trackers pending"
+//   s.Sentence()  // "all pending events belong to deleted trackers"
 //   Situation t(SituationId::kFinalizedHandle, "cmap_set");
 //   t.Id()        // "handle.finalized(cmap_set)"
-//   t.Sentence()  // "cmap_set, a finalized handle"
+//   t.Sentence()  // "the handle has been finalized (cmap_set)"
 //   auto read = ParseSituation("handle.finalised");  // the error names the nearest known id
 #pragma once
 

@@ -17,10 +17,10 @@ namespace {
 TEST(SituationTest, HasAnIdAndASentence) {
   const Situation only = SituationId::kOnlyDeletedTrackers;
   EXPECT_EQ(only.Id(), "deleted_tracker.only");
-  EXPECT_EQ(only.Sentence(), "only events of deleted trackers pending");
+  EXPECT_EQ(only.Sentence(), "all pending events belong to deleted trackers");
   const Situation of_set(SituationId::kFinalizedHandle, "cmap_set");
   EXPECT_EQ(of_set.Id(), "handle.finalized(cmap_set)");
-  EXPECT_EQ(of_set.Sentence(), "cmap_set, a finalized handle");
+  EXPECT_EQ(of_set.Sentence(), "the handle has been finalized (cmap_set)");
   EXPECT_EQ(Situation(SituationId::kFunction, "cmap_inc").Sentence(), "cmap_inc");
   EXPECT_EQ(Situation().Id(), "usual");
 }
@@ -32,7 +32,8 @@ TEST(SituationTest, TakesTheSentenceOfAPlan) {
 
 TEST(SituationTest, MakesTheSentenceOfACell) {
   const Situation cell(SituationId::kDispatchCell, "ONE.nothing.recv.2.EINTR");
-  EXPECT_EQ(cell.Sentence(), "ONE, nothing pending, recv number 2 fails with EINTR");
+  EXPECT_EQ(cell.Sentence(),
+            "recv call number 2 fails with EINTR while no event is pending (dispatch mode ONE)");
 }
 
 TEST(SituationTest, IsTheSameAfterWritingAndReading) {
@@ -59,12 +60,14 @@ TEST(SituationTest, ExplainsMistakesAndSuggestsIds) {
   EXPECT_EQ(error("mode"), "situation \"mode\" needs a parameter: mode(MODE)");
   EXPECT_EQ(error("mode(ONE"), "situation \"mode(ONE\": missing \")\" at the end");
   EXPECT_EQ(error("mode(ON)"),
-            "situation \"mode\": unknown parameter \"ON\": did you mean \"ONE\"?");
+            "situation \"mode\" has an invalid parameter \"ON\"; did you mean \"ONE\"?");
   EXPECT_EQ(error("value.new(cmap_set)"), "situation \"value.new\" takes no parameter");
-  EXPECT_EQ(error("function(cmap_sett)"),
-            "situation \"function\": unknown parameter \"cmap_sett\": did you mean \"cmap_set\"?");
-  EXPECT_EQ(error("dispatch_cell(ONE.pending.recv.0.EINTR)"),
-            "situation \"dispatch_cell\": unknown parameter \"0\": expected a positive integer");
+  EXPECT_EQ(
+      error("function(cmap_sett)"),
+      "situation \"function\" has an invalid parameter \"cmap_sett\"; did you mean \"cmap_set\"?");
+  EXPECT_EQ(
+      error("dispatch_cell(ONE.pending.recv.0.EINTR)"),
+      "situation \"dispatch_cell\" has an invalid parameter \"0\"; expected a positive integer");
 }
 
 // `cmapsim explain` takes ids of situations, clauses and faults, so all must differ.

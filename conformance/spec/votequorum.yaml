@@ -258,14 +258,15 @@ clauses:
     sentence: 'LMS does not work ... must vote 1.'
     sha256: e445ef021a79fdb2aa78a7676a61d2c235afee4c909a97ca68e95179b5fcba4a
     not_judged: >-
-      If the nodes have other numbers of votes, cmapsim's model does not require the expected votes
-      to decrease.
+      Unless each node has exactly one vote, cmapsim's model does not require the expected votes to
+      decrease.
     text: >-
       last_man_standing requires each node to have one vote.
   - id: votequorum.device.$n
     place: 'SPECIAL FEATURES'
     not_judged: >-
-      corosync refuses to start with both, so there is no membership to judge.
+      corosync refuses to start if a quorum device is combined with either option, so there is no
+      membership to judge.
     text: >-
       last_man_standing and auto_tie_breaker disable a quorum device.
     each:
@@ -359,8 +360,8 @@ clauses:
     place: 'SPECIAL FEATURES'
     not_judged: >-
       The manual page calls the feature incomplete. After a node leaves in this way, cmapsim's model
-      predicts nothing until all expected votes are present again. It does check that no other loss
-      of a node lowers them.
+      predicts nothing until all expected votes are present again. It does check that the expected
+      votes do not decrease when a node is lost in any other way.
     text: >-
       With allow_downscale, a node that leaves cleanly lowers the expected votes, but not below the
       number in corosync.conf.
