@@ -295,9 +295,9 @@ class Aftermath {
 void RestateAsEffectOf(const FailedCall& failed, std::string outcome, Observation& seen) {
   const std::string departure = DepartureText(seen);
   seen.suspects = {failed.Effect(outcome)};
-  seen.detail = seen.suspects[0].is_in_call
-                    ? departure
-                    : "then " + std::string(seen.clause) + " was violated: " + departure;
+  seen.detail = seen.suspects[0].is_in_call ? departure
+                                            : "clause " + std::string(seen.clause) +
+                                                  " was later violated (" + departure + ")";
   seen.adds_to_outcome = false;
   seen.clause = failed.Clause();
   seen.situation = failed.SituationOfFailure();

@@ -139,6 +139,10 @@ bool MayWait(int32_t mode, int32_t callbacks) {
   return mode == kDispatchBlocking || (mode == kDispatchOne && callbacks == 0);
 }
 
+std::string NameOfCall(Op op) {
+  return IsLibraryCall(op) ? FunctionOf(op) : std::string(OpName(op));
+}
+
 std::string DispatchOutcome(std::string_view result, int32_t callbacks) {
   return std::string(result) + (callbacks == 0   ? ", 0 callbacks"
                                 : callbacks == 1 ? ", 1 callback"

@@ -65,6 +65,9 @@ void JudgeExcused(const StepObserver& said, const Operation& call, Excuse excuse
 // Tells whether a dispatch that has run these callbacks may wait while nothing is pending.
 [[nodiscard]] bool MayWait(int32_t mode, int32_t callbacks);
 
+// Returns the name of an operation for messages: "cmap_set", "poll".
+[[nodiscard]] std::string NameOfCall(Op op);
+
 // Returns the outcome of a dispatch: "CS_OK, 1 callback".
 [[nodiscard]] std::string DispatchOutcome(std::string_view result, int32_t callbacks);
 // Returns the ending with the first word of its detail: "crash SIGSEGV", "exit 3", "hang".

@@ -65,14 +65,14 @@ void JudgeOnlyBreakdown(RunState& state, const History& history, size_t from) {
     state.observations.Add(
         {ClauseOf(*injected), SituationId::kFaultInCall, std::string(event.word),
          Conformity::kUnknown, injected->id,
-         "the manual pages do not specify the effect of this fault, or of a step in this plan"});
+         "the plan contains a fault or a step whose effect the manual pages do not specify"});
   }
   const EndingKind kind = history.ending.value_or(EndingKind::kFinished);
   if (kind != EndingKind::kCrash && kind != EndingKind::kExit && kind != EndingKind::kHang) return;
   if (last == nullptr || !IsLibraryCall(last->op)) return;
   StepObserver(state.observations, last->id)
       .Departs(ClauseOf(*last), BreakdownOutcome(kind, history.ending_detail),
-               fmt::format("the run ended in {}: {} {}", OpName(last->op), EndingName(kind),
+               fmt::format("the run ended in {}: {} {}", NameOfCall(last->op), EndingName(kind),
                            history.ending_detail),
                SituationId::kAfterFault);
 }
@@ -155,7 +155,7 @@ std::vector<Observation> JudgeOnce(RunState& state, History& history, std::strin
     // Stop here: the judge has lost track of the run, so it cannot judge later lines.
     if (state.derailed) return state.observations.Take();
   }
-  if (!history.ending) return BlameHarnessForTrace(-1, "the trace has no ending");
+  if (!history.ending) return BlameHarnessForTrace(-1, "the trace does not say how the run ended");
   state.observations.Of(ObservationTopic::kMissingEvent, [&] { state.lost.Judge(); });
   state.observations.Of(ObservationTopic::kLeftovers,
                         [&] { JudgeLeftovers(state, history, trace); });
@@ -241,8 +241,8 @@ Observation JudgeLostService(const Plan& plan, std::string_view how) {
           fmt::format("{}{}", kServiceEnded.substr(1), how),
           Conformity::kDeparts,
           found ? last->id : -1,
-          "the service failed just before or after the plan's steps, while another client was "
-          "setting or restoring the keys",
+          "the service failed while cmapsim was setting up the keys before the run, or restoring "
+          "them afterwards",
           /*adds_to_outcome=*/true};
 }
 

@@ -45,8 +45,8 @@ std::string NameOf(const Step& tracker) {
 }
 
 std::string TextOf(const Told& told, std::string_view key) {
-  return std::string(told.event) + " of " + std::string(key) + ", new value " +
-         std::string(told.new_value);
+  return "the " + std::string(told.event) + " event for " + std::string(key) + " (new value " +
+         std::string(told.new_value) + ")";
 }
 
 class Comparison {
@@ -246,9 +246,10 @@ class Comparison {
           made.find({std::string(event.Field("key")), std::string(event.Field("new"))});
       if (change == made.end()) continue;
       if (change->second.end < last_begin) {
-        wrong_.push_back({"events disordered", NameOf(tracker) + " was notified of the value " +
-                                                   change->first.second + " of " +
-                                                   change->first.first + " after a newer value"});
+        wrong_.push_back({"events disordered", NameOf(tracker) + " received the event that set " +
+                                                   change->first.first + " to " +
+                                                   change->first.second +
+                                                   " after the event of a later change"});
       }
       last_begin = std::max(last_begin, change->second.begin);
     }
@@ -266,11 +267,12 @@ class Comparison {
       if (expected != 1 || !IsOnlySourceOfValue(*step)) continue;
       const int64_t told = in_run_.CountCallbacks(key, value);
       if (told == 1) continue;
-      const std::string of = " of the value " + value + " of " + key;
+      const std::string what = " that " + key + " was set to " + value;
       if (told > 1) {
-        wrong_.push_back({"event doubled", NameOf(tracker) + " was notified more than once" + of});
+        wrong_.push_back(
+            {"event doubled", NameOf(tracker) + " was notified more than once" + what});
       } else if (i < end && TrackerExistedAt(tracker, i)) {
-        wrong_.push_back({"event lost", NameOf(tracker) + " was never notified" + of});
+        wrong_.push_back({"event lost", NameOf(tracker) + " was never notified" + what});
       }
     }
   }
@@ -299,19 +301,19 @@ class Comparison {
     std::set_difference(told.begin(), told.end(), expected.begin(), expected.end(),
                         std::back_inserter(more));
     for (const Told& one : lost) {
-      wrong_.push_back(
-          {"event lost", NameOf(tracker) + " was never notified of " + TextOf(one, key)});
+      wrong_.push_back({"event lost", NameOf(tracker) + " never received " + TextOf(one, key)});
     }
     // Do not report additional callbacks if the baseline's history was cut short, because the
     // baseline may lack callbacks that this run got sooner.
     if (baseline.cut) return;
     for (const Told& one : more) {
-      wrong_.push_back({"event doubled", NameOf(tracker) + " received an extra notification of " +
-                                             TextOf(one, key)});
+      wrong_.push_back({"event doubled", NameOf(tracker) + " received " + TextOf(one, key) +
+                                             " more often than in the baseline run"});
     }
     if (lost.empty() && more.empty()) {
       wrong_.push_back({"events disordered", NameOf(tracker) + " was notified of the changes to " +
-                                                 std::string(key) + " in a different order"});
+                                                 std::string(key) +
+                                                 " in a different order than in the baseline run"});
     }
   }
 

@@ -136,7 +136,9 @@ class RunJudging {
       case EndingKind::kLivelock:
         return Add("spins", open_, detail);
       case EndingKind::kHang:
-        return Add("hang", open_, "keeps running without making an interposed call");
+        return Add("hang", open_,
+                   "the library keeps running without calling any C library function that cmapsim "
+                   "intercepts");
       case EndingKind::kCrash:
       case EndingKind::kExit:
         return Add(std::string(EndingName(run_.ending)), open_, detail);
@@ -175,7 +177,8 @@ class RunJudging {
     }
     if (value.empty() || value.starts_with("unset") || judge_.counters_.count(key) != 0) return;
     if (known->second.count(std::string(value)) != 0) return;
-    Add("wrong value", FunctionOf(call), std::string(key) + " = " + std::string(value));
+    Add("wrong value", FunctionOf(call),
+        "unexpected value " + std::string(value) + " for " + std::string(key));
   }
 
   void CheckSize(std::string_view key, const TraceEvent& event, const Step* call) {
@@ -185,7 +188,8 @@ class RunJudging {
     }
     const std::string size = SizeText(event.Field("type"), event.Field("len"));
     if (known->second.count(size) != 0) return;
-    Add("wrong value", FunctionOf(call), std::string(key) + ": " + size);
+    Add("wrong value", FunctionOf(call),
+        "unexpected type or length for " + std::string(key) + " (" + size + ")");
   }
 
   void JudgeValues() {
@@ -234,7 +238,8 @@ class RunJudging {
       if (ok) slot = {.open = true, .finalized = false, .error = {}};
     } else if (step.op == Op::kFinalize) {
       if (slot.open && !ok) slot.error = event.word;
-      if (ok && slot.finalized) Add("handle kept", injected_in_, "cmap_finalize succeeded twice");
+      if (ok && slot.finalized)
+        Add("handle kept", injected_in_, "cmap_finalize succeeded twice on the same handle");
       if (ok) slot = {.open = false, .finalized = true, .error = {}};
     } else if (ok && slot.finalized && BaselineResult(event.step) != "CS_OK") {
       Add("handle kept", injected_in_, FunctionOf(&step) + " succeeded after cmap_finalize");
@@ -265,7 +270,7 @@ class RunJudging {
     for (const auto& [number, slot] : slots_) {
       if (!slot.open || slot.error.empty() || run_.ending != EndingKind::kFinished) continue;
       Add("handle lost", injected_in_,
-          "cmap_finalize of connection " + std::to_string(number) + ": " + slot.error);
+          "cmap_finalize failed with " + slot.error + " on connection " + std::to_string(number));
       lost_handle_ = true;
     }
   }
@@ -287,7 +292,9 @@ class RunJudging {
              fault.number == ESRCH;
     });
     if (run_.Left("damaged") == 0 || told_dead) return;
-    Add("damages files", injected_in_, Count(run_.Left("damaged"), "time"));
+    Add("damages files", injected_in_,
+        "the library removed or truncated a file of the running service in /dev/shm (" +
+            Count(run_.Left("damaged"), "time") + ")");
   }
 
   // Returns how many files may be left because calls of the clean-up failed. If the directory

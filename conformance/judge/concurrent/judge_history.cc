@@ -107,9 +107,8 @@ class HistoryJudge {
                const std::string& why, const Situation& situation = {}) {
     if (lost_) return;
     AddObservation(Conformity::kDeparts, clause_id, std::move(outcome), operation,
-                   std::string(OpName(operation.step->op)) + " (step " +
-                       std::to_string(operation.step->id) + ", task " +
-                       std::to_string(operation.task) + "): " + why,
+                   NameOfCall(operation.step->op) + " (step " + std::to_string(operation.step->id) +
+                       ", task " + std::to_string(operation.task) + "): " + why,
                    situation.IsUsual() ? SituationOf(operation) : situation);
     lost_ = true;
   }
@@ -130,8 +129,8 @@ class HistoryJudge {
   bool ReportIfSearchGaveUp(const Operation& operation) {
     if (!worlds_.gave_up() || lost_) return lost_;
     MarkUnknown(operation, "not judged",
-                "the search for a valid ordering gave up after " + std::to_string(worlds_.work()) +
-                    " states",
+                "cmapsim gave up searching for a valid ordering of the calls after " +
+                    std::to_string(worlds_.work()) + " states",
                 SituationId::kTooManyOrders);
     lost_ = true;
     return true;
@@ -187,7 +186,7 @@ class HistoryJudge {
       return;
     }
     Departs(ClauseOf(*blamed->step), std::string(kNoOrder), *blamed,
-            "another client's " + std::string(OpName(operation.step->op)) + " (step " +
+            "another client's " + NameOfCall(operation.step->op) + " (step " +
                 std::to_string(operation.step->id) + ") then returned " +
                 std::string(operation.result) + "; " + kNoOrderDetail);
   }
@@ -217,8 +216,8 @@ class HistoryJudge {
     if (!operation.MayBeConfused() && step.key) {
       if (const Operation* cause = FindCauseWithSwappedReply(KeyText(*step.key))) {
         return Departs(ClauseOf(*cause->step), std::string(kNoOrder), *cause,
-                       "the call returned " + std::string(cause->result) + ", then " +
-                           std::string(OpName(step.op)) + " of the same key returned " +
+                       "the call returned " + std::string(cause->result) + ", and a later " +
+                           NameOfCall(step.op) + " on the same key returned " +
                            std::string(operation.result) + "; " + kNoOrderDetail);
       }
     }
@@ -242,10 +241,10 @@ class HistoryJudge {
         [&](Index<Operation> other) { return MayCauseEvents(At(other)); });
     if (ReportIfSearchGaveUp(dispatch)) return;
     if (right) return Conforms(id::cmap_track_add_notify_fn, "called", dispatch);
-    const std::string why = "a callback for " + std::string(moment.event->Field("event")) + " " +
-                            std::string(moment.event->Field("key")) +
+    const std::string why = "a callback reported " + std::string(moment.event->Field("event")) +
+                            " " + std::string(moment.event->Field("key")) +
                             " new=" + std::string(moment.event->Field("new")) +
-                            " old=" + std::string(moment.event->Field("old")) + " ran; " +
+                            " old=" + std::string(moment.event->Field("old")) + "; " +
                             kNoOrderDetail;
     const Operation* cause =
         dispatch.MayBeConfused() ? nullptr : FindCauseWithSwappedReply(moment.event->Field("key"));
@@ -426,8 +425,7 @@ class HistoryJudge {
     }
     if (!IsDispatchType(mode)) return;
     if (!MayReturn(mode, dispatch.result, dispatch.callbacks)) {
-      return Departs(id, outcome, dispatch,
-                     "the result is not valid for any state of the connection");
+      return Departs(id, outcome, dispatch, "this dispatch type never allows this outcome");
     }
     if (mode == kDispatchAll && !flooded_) {
       if (!RequireNothingPending(dispatch)) {
@@ -549,9 +547,10 @@ class HistoryJudge {
 }  // namespace
 
 void JudgeHistory(Observations& observations, History& history, int32_t from, bool live) {
-  CheckInvariant(static_cast<bool>(history.ending), "a judged history has no ending");
+  CheckInvariant(static_cast<bool>(history.ending),
+                 "the history being judged does not say how the run ended");
   CheckInvariant(std::ranges::count(history.moments, Moment::Kind::kMisfit, &Moment::kind) == 0,
-                 "a judged history has a line that does not fit its plan");
+                 "the history being judged has a line that does not match the plan");
   RelateOperations(history);
   HistoryJudge(observations, history, from, live).Judge();
 }

@@ -220,7 +220,7 @@ const Operation* FinalizeBefore(const History& history, const Operation& call, i
 }
 
 bool KilledBefore(const History& history, const Operation& call, int32_t before) {
-  CheckInvariant(static_cast<bool>(call.connection), "a judged call has no connection");
+  CheckInvariant(static_cast<bool>(call.connection), "the call being judged has no connection");
   const auto shows_close = [&](const Operation& request) {
     return request.connection == call.connection && request.returned < before &&
            request.hits.Has(FaultMeaning::kCuts) && request.result == "CS_ERR_LIBRARY" &&

@@ -58,7 +58,8 @@ void RelateOperations(History& history);
 // and sends no reply that a fault has delayed. Tells whether that may block the call in a live run.
 [[nodiscard]] bool MayWaitForBlockedService(const History& history, const Operation& call);
 inline constexpr std::string_view kServiceAwaitsByte =
-    "after the fault, the service may be blocked waiting for a wake-up byte";
+    "the service may be blocked, because the fault may have dropped the byte that announces a "
+    "request";
 
 }  // namespace judge
 }  // namespace cmapsim

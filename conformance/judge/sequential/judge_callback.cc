@@ -76,9 +76,10 @@ void JudgeEventArgument(const Call& call, const Callback& cb, const MapChange& c
                         fmt::format("expected event {}, got {}", expected, cb.event));
   }
   const bool named = cb.event == "ADD" || cb.event == "MODIFY" || cb.event == "DELETE";
-  call.Departs(id::cmap_track_add_callback_event,
-               fmt::format("{} for {}", named ? cb.event : "no event", expected),
-               fmt::format("expected event {} for {}", expected, TextOfCallback(cb)));
+  call.Departs(
+      id::cmap_track_add_callback_event,
+      fmt::format("{} for {}", named ? cb.event : "no event", expected),
+      fmt::format("expected event {}, but the callback reported {}", expected, TextOfCallback(cb)));
 }
 
 // Judges an argument that must equal the expected one.
@@ -238,7 +239,8 @@ void JudgeCallback(RunState& state, Call& call, const TraceEvent& event) {
   const Callback cb = ReadCallback(state, event);
   if (call.step->op != Op::kDispatch) {
     call.DepartsWith(id::cmap_dispatch_dispatches, "callback outside of cmap_dispatch",
-                     fmt::format("during {}: {}", OpName(call.step->op), TextOfCallback(cb)));
+                     fmt::format("a callback ran during {} and reported {}",
+                                 NameOfCall(call.step->op), TextOfCallback(cb)));
     state.derailed = true;
     return;
   }

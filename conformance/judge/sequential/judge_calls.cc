@@ -53,7 +53,10 @@ void JudgeInvalidHandle(RunState& state, const Call& call) {
     if (situation == SituationId::kUncheckedHandle && state.injected) return;
     return call.Records(id::undocumented_invalid_handle, call.result, {situation, row.function});
   }
-  call.Departs(id, "CS_OK", "expected an error for " + Situation(situation).Sentence(), told);
+  call.Departs(id, "CS_OK",
+               call.handle_of_finalized ? "expected an error, because the handle has been finalized"
+                                        : "expected an error for this invalid handle",
+               told);
   // Stop judging, because it is unknown which connection the call acted on.
   state.derailed = true;
 }

@@ -34,7 +34,7 @@ void JudgeNewHandle(RunState& state, const Call& call, std::string_view name) {
                                   : id::cmap_initialize_handle_identifies;
   if (!state.open_by_name.contains(name)) return call.Conforms(id, "a new handle");
   call.DepartsWith(id, "the handle of another connection",
-                   fmt::format("{} belongs to a connection that is still open", name));
+                   fmt::format("the new handle {} already belongs to an open connection", name));
   state.derailed = true;
 }
 
@@ -59,8 +59,10 @@ SituationId ServiceGoneSituation(const RunState& state) {
 }
 
 void ReportPollMissedDeath(const RunState& state, const Call& call) {
-  call.DepartsWith(id::cmap_fd_get_poll, "not ready though the service is gone",
-                   "cmap_dispatch would return immediately", ServiceGoneSituation(state));
+  call.DepartsWith(
+      id::cmap_fd_get_poll, "not ready though the service is gone",
+      "poll does not report the descriptor as ready, although cmap_dispatch would not block",
+      ServiceGoneSituation(state));
 }
 
 }  // namespace
@@ -122,7 +124,7 @@ void JudgeContext(RunState& state, const Call& call) {
     call.ConformsOnce(id::cmap_context_set_untouched, "taken");
   } else if (sets) {
     call.Departs(id::cmap_context_set_untouched, call.result,
-                 "expected CS_OK, whatever the context points to");
+                 "expected CS_OK, because the library must accept any pointer as the context");
   }
   if (!call.Ok()) return;
   std::optional<uint64_t>& context = call.connection->context;
@@ -146,7 +148,7 @@ void JudgeFdGet(RunState& state, const Call& call) {
   JudgeOk(call);
   if (call.Ok() && !call.Output("fd").starts_with("fd")) {
     call.DepartsWith(id::cmap_fd_get_poll, "no descriptor",
-                     fmt::format("got fd={}", call.Output("fd")));
+                     fmt::format("cmap_fd_get returned fd={}", call.Output("fd")));
   }
 }
 

@@ -115,7 +115,8 @@ void NoteClausesWithoutCallback(const RunState& state, const Call& call) {
 }
 
 void JudgeAll(RunState& state, const Call& call) {
-  if (!call.Ok()) return Departs(call, id::cmap_dispatch_all, "CS_OK after every pending callback");
+  if (!call.Ok())
+    return Departs(call, id::cmap_dispatch_all, "CS_OK after all pending callbacks have run");
   RecordCausedEvents(state.delivery, call);
   if (AreDueEventsStillPending(state.delivery, call)) {
     state.lost.NoteSkippedEvents(call, id::cmap_dispatch_all, "callbacks left waiting",
@@ -179,9 +180,11 @@ void JudgeByMode(RunState& state, const Call& call) {
   // The library may also wait for a lock held by another thread that a fault delays.
   if (call.waited_ns > excused_ns && !MayWait(mode, /*callbacks=*/0) &&
       !state.delivery.IsHeldUpAfter(call.begun_ns)) {
-    return call.DepartsWith(ClauseOf(*call.step), "waited",
-                            fmt::format("the call took {}, not counting its callbacks",
-                                        FormatDuration(call.waited_ns)));
+    return call.DepartsWith(
+        ClauseOf(*call.step), "waited",
+        fmt::format(
+            "this dispatch type must not block, but the call took {}, not counting its callbacks",
+            FormatDuration(call.waited_ns)));
   }
   switch (mode) {
     case kDispatchOne:

@@ -36,8 +36,9 @@ bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
     return true;
   }
   if (step.op == Op::kContextSet) {
-    said.DepartsWith(id::cmap_context_set_untouched, outcome,
-                     "the context is not a valid pointer, and the library must not dereference it");
+    said.DepartsWith(
+        id::cmap_context_set_untouched, outcome,
+        "the library must not dereference the context, which need not be a valid pointer");
   }
   // Our own buffer ends at a guard page, but a driver's lies in its heap, whose layout then decides
   // how the driver ends. Earlier calls may have damaged that heap too.
@@ -45,12 +46,12 @@ bool JudgeBreakdown(RunState& state, const StepObserver& said, const Step& step,
   const bool is_driver = state.options.is_driver;
   if (kind != EndingKind::kCrash && is_driver && overflows) {
     said.DepartsWith(id, EndingName(EndingKind::kCrash),
-                     fmt::format("the driver died in cmap_get: {}", outcome),
+                     fmt::format("the driver died in cmap_get ({})", outcome),
                      SituationId::kEmptyBuffer);
     return true;
   }
   said.Departs(id, outcome,
-               fmt::format("the run ended in {}: {}{}", OpName(step.op), outcome,
+               fmt::format("the run ended in {}: {}{}", NameOfCall(step.op), outcome,
                            outcome.ends_with(detail) ? "" : " " + std::string(detail)),
                overflows || (is_driver && GetsIntoEmptyBuffer(step)) ? SituationId::kEmptyBuffer
                                                                      : SituationId::kUsual);
@@ -81,7 +82,7 @@ void JudgeServiceEnd(RunState& state, std::string_view detail, const Operation* 
   StepObserver(state.observations, *last_call)
       .DepartsWith(id, detail,
                    fmt::format("the service terminated on its own, during or before {}",
-                               OpName(last_call->step->op)));
+                               NameOfCall(last_call->step->op)));
 }
 
 bool JudgeBlocked(RunState& state) {

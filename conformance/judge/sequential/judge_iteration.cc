@@ -45,7 +45,9 @@ void JudgeInvalidIterator(RunState& state, const Call& call, bool finalized) {
     return call.Records(id::undocumented_invalid_iterator, call.result,
                         {kind, FunctionClauses(step.op).function});
   }
-  call.Departs(id, "CS_OK", "expected an error for " + Situation(kind).Sentence(),
+  call.Departs(id, "CS_OK",
+               unchecked ? "expected an error for this invalid handle"
+                         : "expected an error, because " + Situation(kind).Sentence(),
                unchecked ? SituationId::kUncheckedHandle : SituationId::kUsual);
   state.iterators.MarkPositionsUncertain(call.connection);
 }
@@ -53,15 +55,17 @@ void JudgeInvalidIterator(RunState& state, const Call& call, bool finalized) {
 void JudgeKeyType(const RunState& state, const Call& call, const std::string& key) {
   const MapModel::Entry& entry = state.map.Find(key);
   if (!entry.value || state.map.IsDoubtful(key) || !state.under_way.empty()) return;
-  const auto judge = [&](std::string_view id, std::string_view expected, std::string_view got) {
+  const auto judge = [&](std::string_view id, std::string_view what, std::string_view expected,
+                         std::string_view got) {
     if (got == expected) return call.Conforms(id, kAsDocumented);
-    call.Departs(id, "another", fmt::format("expected {} for {}, got {}", expected, key, got));
+    call.Departs(id, "another",
+                 fmt::format("expected {} {} for {}, got {}", what, expected, key, got));
   };
   const std::string_view type = ValueTypeName(entry.value->type);
   const ScopedPart about(call, type);
-  if (!call.step->null_type) judge(id::cmap_iter_next_type, type, call.Output("type"));
+  if (!call.step->null_type) judge(id::cmap_iter_next_type, "type", type, call.Output("type"));
   if (call.step->null_value_len) return;
-  judge(id::cmap_iter_next_value_len, std::to_string(entry.value->bytes.size()),
+  judge(id::cmap_iter_next_value_len, "length", std::to_string(entry.value->bytes.size()),
         call.Output("len"));
 }
 
@@ -123,8 +127,10 @@ void JudgeListedKey(RunState& state, const Call& call) {
   if (result.empty() || !is_steady || !listed || *listed > *call.step->buffer_size) return;
   const std::string_view key = call.Output("key");
   if (result != "CS_OK") {
-    return call.Departs(FunctionClauses(Op::kGet).returns, result,
-                        fmt::format("expected CS_OK for {}, which the iteration returned", key));
+    return call.Departs(
+        FunctionClauses(Op::kGet).returns, result,
+        fmt::format("expected cmap_get to succeed, because the iteration returned the key {}",
+                    key));
   }
   const std::string_view type = call.Output("get_type");
   // Do not compare the length of a string statistic, because corosync's iterator omits it.
@@ -194,8 +200,10 @@ void JudgeIterInit(RunState& state, const Call& call) {
   if (!call.Ok()) return;
   const std::string_view name = call.Output("iter");
   if (state.iterators.IsTaken(call.connection, name)) {
-    call.DepartsWith(id::cmap_iter_init_cmap_iter_handle, "the handle of another iterator",
-                     fmt::format("{} belongs to an iterator that is not finalized", name));
+    call.DepartsWith(
+        id::cmap_iter_init_cmap_iter_handle, "the handle of another iterator",
+        fmt::format("the new handle {} already belongs to an iterator that has not been finalized",
+                    name));
   } else {
     call.Conforms(id::cmap_iter_init_cmap_iter_handle, "a new handle");
   }

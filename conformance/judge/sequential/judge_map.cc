@@ -171,7 +171,8 @@ void JudgeStrayWrites(const Call& call) {
   const std::string_view beyond = call.Output("beyond");
   if (!beyond.empty()) {
     call.DepartsWith(id::cmap_get_length_checked, "writes behind the value",
-                     Count(ParseNumber<int64_t>(beyond).value_or(0), "byte"),
+                     fmt::format("the call wrote {} past the end of the value",
+                                 Count(ParseNumber<int64_t>(beyond).value_or(0), "byte")),
                      call.step->buffer_size == 0 ? SituationId::kEmptyBuffer : SituationId::kUsual);
   } else if (call.step->buffer_size) {
     call.Conforms(id::cmap_get_length_checked, "nothing behind the value");

@@ -65,7 +65,8 @@ void RecordChanges(const History& history, std::vector<Observation>& observation
     for (const auto& [word, clause, outcome] : kProcessParts) {
       if (changed.find(word) == changed.npos || !recorded.insert(clause).second) continue;
       observations.push_back(UndocumentedObservation(
-          clause, outcome, call.id, (word == "loading" ? "before " : "in ") + FunctionOf(call.op)));
+          clause, outcome, call.id,
+          (word == "loading" ? "detected before " : "detected in ") + FunctionOf(call.op)));
     }
   }
   for (const ProcessPart& part : kProcessParts) {

@@ -37,7 +37,7 @@ void JudgeNewTrackHandle(const Table<Tracker>& trackers, const Call& call) {
   });
   if (!taken) return call.Conforms(id::cmap_track_add_cmap_track_handle, "a new handle");
   call.DepartsWith(id::cmap_track_add_cmap_track_handle, "the handle of another tracker",
-                   fmt::format("{} belongs to a tracker that was not deleted", name));
+                   fmt::format("the new handle {} already belongs to an existing tracker", name));
 }
 
 // Judges a call that must return CS_OK. If it fails beside another tracker, the clause about
@@ -73,7 +73,7 @@ bool JudgeTrackedStatistics(const Call& call) {
     if (call.Ok()) {
       call.Departs(
           id::cmap_track_add_notes_stats_keys, "modifications of a prefix",
-          "expected an error for tracking modifications of a prefix in the statistics map");
+          "expected an error, because the statistics map cannot track modifications by prefix");
     } else {
       call.Conforms(id::cmap_track_add_notes_stats_keys, "an error", SituationId::kPrefixModified);
     }

@@ -157,7 +157,8 @@ void LostEvents::Judge() {
     const int32_t tracked_by = delivery_.TrackerOf(e).step;
     first.call.MissesEvent(
         ClauseOfLost(e, survey), tracked_by,
-        fmt::format("no callback for {} of {} in step {} (the tracker was added in step {})",
+        fmt::format("no callback reported the {} event for {} that step {} caused (the tracker was "
+                    "added in step {})",
                     EventWord(change.event), change.key, change.step, tracked_by));
   }
   for (const Passing& passing : passings_) {
