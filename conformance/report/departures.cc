@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <cctype>
 #include <string>
 #include <vector>
 
@@ -48,10 +49,36 @@ std::string Alternatives(const Words& words) {
 
 std::string AsCode(const std::string& text) { return "`" + text + "`"; }
 
-std::string AcceptedOutcomes(const Expectation& e) {
+// Makes the text fit after a label: "The key is NULL." becomes "the key is NULL."
+std::string Uncapitalized(std::string text) {
+  if (text.size() > 1 && std::isupper(static_cast<unsigned char>(text[1])) == 0)
+    text[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[0])));
+  return text;
+}
+
+// Does not change the name of a function, such as cmap_get.
+std::string Capitalized(std::string text) {
+  if (!text.empty() && !text.starts_with("cmap_"))
+    text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
+  return text;
+}
+
+// "Result: `CS_OK`", or "Possible results if the value is very long: `CS_OK` or `crash`".
+std::string ResultsInWords(const Expectation& e, const std::string& condition = {}) {
   Words outcomes;
   for (const std::string& outcome : e.accept) outcomes.push_back(AsCode(outcome));
-  return Alternatives(outcomes);
+  return fmt::format("{}{}: {}", outcomes.size() == 1 ? "Result" : "Possible results",
+                     condition.empty() ? "" : " if " + condition, Alternatives(outcomes));
+}
+
+// The text of a clause about an error code names only the cause of the error.
+std::string RequirementOf(const Expectation& e) {
+  constexpr std::string_view kErrors = ".errors.";
+  const std::string& text = ClauseOfEntry(e).text;
+  const size_t at = e.clause.find(kErrors);
+  if (at == std::string::npos) return text;
+  return fmt::format("The function returns {} if {}", e.clause.substr(at + kErrors.size()),
+                     Uncapitalized(text));
 }
 
 // Links to the plans of expectations or known findings, in parentheses.
@@ -63,22 +90,29 @@ std::string LinksToPlans(const auto& entries) {
   return fmt::format("({})", fmt::join(links, ", "));
 }
 
-// Names each situation once, with its functions: "a finalized handle (cmap_set, cmap_get)".
-// Empty: there is only the usual situation.
+// Names each situation once, with its parameters: "the handle has been finalized (cmap_set,
+// cmap_get), or the dispatch mode is ONE or ALL". Empty: there is only the usual situation.
 std::string SituationsInWords(const Alike& entries) {
-  InOrder<std::string, Words> functions;
+  constexpr char kFunctionIs[] = "the function is";
+  constexpr char kModeIs[] = "the dispatch mode is";
+  InOrder<std::string, Words> parameters;
   for (const Expectation* e : entries) {
     const Situation& situation = e->situation;
     if (situation.IsUsual()) continue;
-    const std::string sentence(situation.row().sentence);
-    const bool has_function = !sentence.empty() && !situation.parameter().empty();
-    Words& names = functions[has_function ? sentence : situation.Sentence()];
-    if (has_function) AddIfNew(situation.parameter(), names);
+    const std::string words(situation.id() == SituationId::kFunction ? kFunctionIs
+                            : situation.id() == SituationId::kMode   ? kModeIs
+                                                                     : situation.row().sentence);
+    const bool is_listed = !words.empty() && !situation.parameter().empty();
+    Words& names = parameters[is_listed ? words : situation.Sentence()];
+    if (is_listed) AddIfNew(situation.parameter(), names);
   }
   std::string text;
-  for (const auto& [sentence, names] : functions) {
-    AddListed(text, sentence, "; ");
-    if (!names.empty()) text += fmt::format(" ({})", fmt::join(names, ", "));
+  for (const auto& [words, names] : parameters) {
+    AddListed(text, Uncapitalized(words), ", or ");
+    if (text.ends_with('.')) text.pop_back();  // a plan's sentence has a full stop
+    if (names.empty()) continue;
+    text += words == kFunctionIs || words == kModeIs ? " " + Alternatives(names)
+                                                     : fmt::format(" ({})", fmt::join(names, ", "));
   }
   return text;
 }
@@ -87,8 +121,9 @@ std::string SituationsInWords(const Alike& entries) {
 std::string NoteOnTargets(const Expectation& e, const ReadTextFn& read) {
   if (e.shows.empty()) {
     const bool has_sockets = read(e.evidence).find("\ntransport: socket") != std::string::npos;
-    return fmt::format(" Observed in simulation over `{}`; other targets are not recorded.",
-                       has_sockets ? "socket" : "shm");
+    return fmt::format(
+        " Observed in simulation with the `{}` transport; other targets are not recorded.",
+        has_sockets ? "socket" : "shm");
   }
   Words simulated;
   Words live;
@@ -98,13 +133,14 @@ std::string NoteOnTargets(const Expectation& e, const ReadTextFn& read) {
   }
   constexpr size_t kTransports = 2;
   if (simulated.size() == kTransports && live.size() == kTransports) return "";
-  if (simulated == live) return " Observed only over " + live[0] + ".";
+  if (simulated == live) return " Observed only with the " + live[0] + " transport.";
   if (simulated.size() == kTransports && live.empty()) return " Observed only in simulation.";
+  const auto transports = [](const Words& names) {
+    return names.size() == 1 ? "the " + names[0] + " transport" : "both transports";
+  };
   std::string text;
-  if (!simulated.empty())
-    text = fmt::format("in simulation over {}", fmt::join(simulated, " and "));
-  if (!live.empty())
-    AddListed(text, fmt::format("live over {}", fmt::join(live, " and ")), ", and ");
+  if (!simulated.empty()) text = "in simulation with " + transports(simulated);
+  if (!live.empty()) AddListed(text, "on a real daemon with " + transports(live), ", and ");
   return " Observed only " + text + ".";
 }
 
@@ -119,26 +155,24 @@ std::string FormatCause(const Alike& cause, const Words& usual, const ReadTextFn
   const bool shares_notes = GroupedBy(cause, notes_of).size() == 1;
   const bool names_situations = DistinctTexts(cause, situation_of).size() > 1;
   const auto result_of = [&](const Expectation& e) {
-    const bool is_named = names_situations && !e.situation.IsUsual();
-    return "Result" + (is_named ? " (" + situation_of(e) + ")" : "") + ": " + AcceptedOutcomes(e);
+    return ResultsInWords(e, names_situations ? situation_of(e) : "");
   };
 
   const Words clauses = DistinctTexts(cause, id_of);
   std::string heading = clauses.size() == 1 ? clauses[0] : "";
   if (const std::string situations = SituationsInWords(cause); !situations.empty())
-    AddListed(heading, situations, ": ");
+    AddListed(heading, heading.empty() ? Capitalized(situations) : situations, ": ");
   std::string out = fmt::format("### {}\n\n{}{}\n\n", heading.empty() ? clauses[0] : heading,
                                 cause[0]->reason, shares_notes ? notes_of(*cause[0]) : "");
   // Clauses with the same text and the same result share an item, and so do the results of one
   // clause.
-  const auto alike = GroupedBy(cause, [&](const Expectation& e) {
-    return ClauseOfEntry(e).text + result_of(e) + notes_of(e);
-  });
+  const auto alike = GroupedBy(
+      cause, [&](const Expectation& e) { return RequirementOf(e) + result_of(e) + notes_of(e); });
   InOrder<std::string, std::string> items;
   for (const auto& [key, same] : alike) {
     const Expectation& e = *same[0];
     const std::string ids = fmt::format("{}", fmt::join(DistinctTexts(same, id_of), ", "));
-    items["- " + ids + ": " + ClauseOfEntry(e).text + "\n"] += fmt::format(
+    items["- " + ids + ": " + RequirementOf(e) + "\n"] += fmt::format(
         "  {} {}.{}\n", result_of(e), LinksToPlans(same), shares_notes ? "" : notes_of(e));
   }
   for (const auto& [clause, results] : items) out += clause + results;
@@ -151,10 +185,10 @@ std::string FormatViolations(const Alike& departures, const ReadTextFn& read) {
   const Words& usual = departures[0]->versions;
   std::string out = fmt::format(
       "## Departures from the manual pages\n\n"
-      "These {} have {}.\n"
-      "Each section gives the cause, and then the violated clauses with the actual result.\n"
-      "Unless noted otherwise, a departure was observed both in simulation and live, over both "
-      "transports (`shm` and `socket`).\n",
+      "The {} below have {}.\n"
+      "Each section gives one cause, followed by each violated clause and the actual result.\n"
+      "Unless noted otherwise, a departure was observed both in simulation and on a real daemon, "
+      "and with both transports (`shm` and `socket`).\n",
       Count(departures.size(), "departure"), Count(causes.size(), "cause"));
   if (!usual.empty()) out += "The affected versions are " + VersionWords(usual) + ".\n";
   out += "\n";
@@ -162,13 +196,23 @@ std::string FormatViolations(const Alike& departures, const ReadTextFn& read) {
   return out;
 }
 
+// Describes the entry's `after` field: what else must happen during or after the failed call.
+std::string ConditionOf(const Expectation& e) {
+  Words functions = e.after;
+  const bool has_wrong_result = std::erase(functions, kWrongResult) > 0;
+  std::string text = functions.empty() ? "" : "the client calls " + Alternatives(functions);
+  if (has_wrong_result) AddListed(text, "a call returns a wrong result", ", or if ");
+  return text;
+}
+
 std::string FormatFailedCall(const Expectation& e) {
-  return fmt::format("- **{} fails{}{}.** {}\n  Result{}{}: {} {}.\n", Alternatives(e.calls),
-                     e.caller ? fmt::format(" in {}", LibraryName(*e.caller)) : "",
-                     e.errnos.empty() ? "" : " with " + Alternatives(e.errnos), e.reason,
-                     e.in.empty() ? "" : " in " + Alternatives(e.in),
-                     e.after.empty() ? "" : " after " + Alternatives(e.after), AcceptedOutcomes(e),
-                     LinksToPlans(Alike{&e}));
+  std::string out =
+      fmt::format("- **A call to {} fails{}{}.** {}\n", Alternatives(e.calls),
+                  e.caller ? fmt::format(" in {}", LibraryName(*e.caller)) : "",
+                  e.errnos.empty() ? "" : " with " + Alternatives(e.errnos), e.reason);
+  if (!e.after.empty()) out += "  This happens only if " + ConditionOf(e) + ".\n";
+  if (!e.in.empty()) out += fmt::format("  Affected functions: {}.\n", fmt::join(e.in, ", "));
+  return out + fmt::format("  {} {}.\n", ResultsInWords(e), LinksToPlans(Alike{&e}));
 }
 
 std::string FormatFailedCalls(const Alike& entries) {
@@ -194,17 +238,18 @@ std::string FormatUndocumented(const Alike& entries) {
       "## Undocumented behaviour\n\n"
       "Each section names a behaviour that the manual pages do not specify, and gives the actual "
       "result and its reason.\n\n";
-  const auto result_of = [](const Expectation& e) { return AcceptedOutcomes(e) + e.reason; };
+  const auto result_of = [](const Expectation& e) { return ResultsInWords(e) + e.reason; };
   for (const Clause& clause : ClauseRegister::Get().clauses()) {
     Alike own = entries;
     std::erase_if(own, [&clause](const Expectation* e) { return e->clause != clause.id; });
     if (own.empty()) continue;
-    out += "### " + AsCode(clause.id) + "\n\n" + clause.text + "\n\n";
+    out += "### " + AsCode(clause.id) + "\n\nUnspecified: " + Uncapitalized(clause.text) + "\n\n";
     for (const auto& [key, same] : GroupedBy(own, result_of)) {
       const std::string situations = SituationsInWords(same);
-      out += fmt::format("- {}Result: {} {}.\n  {}\n",
-                         situations.empty() ? "" : "Situation: " + situations + ".\n  ",
-                         AcceptedOutcomes(*same[0]), LinksToPlans(same), same[0]->reason);
+      out +=
+          fmt::format("- {}{} {}.\n  Reason: {}\n",
+                      situations.empty() ? "" : "Situation: " + situations + ".\n  ",
+                      ResultsInWords(*same[0]), LinksToPlans(same), Uncapitalized(same[0]->reason));
     }
     out += "\n";
   }
@@ -228,7 +273,10 @@ std::string FormatUnderFaults(const KnownFindings& known) {
   std::string others;
   for (const auto& [effect, triggers] : by_effect) {
     const bool is_shared = !effect.empty() && triggers.size() > 1;
-    if (is_shared) shared += "\nThe following faults have the same effect." + effect + "\n\n";
+    if (is_shared) {
+      shared += "\nAll faults in the following list have this effect: " +
+                Uncapitalized(effect.substr(1)) + "\n\n";
+    }
     for (const auto& [trigger, findings] : triggers) {
       const Words ids = DistinctTexts(findings, [](const KnownFinding& finding) {
         return AsCode(std::string(finding.id.text()));
@@ -240,9 +288,9 @@ std::string FormatUnderFaults(const KnownFindings& known) {
   }
   return "\n## Findings of sweeps\n\n"
          "`cmapsim sweep` finds these defects by injecting a single fault on the client's host.\n"
-         "A finding names the symptom, the function, the fault and the transport, and `*` matches "
-         "anything.\n"
-         "They were observed only in simulation, unless [observed.md](observed.md) says "
+         "The id of a finding names the symptom, the function, the fault and the transport, and "
+         "`*` matches anything.\n"
+         "These defects were observed only in simulation, unless [observed.md](observed.md) says "
          "otherwise.\n" +
          (shared.empty() ? "" : "\n### Findings with a common effect\n" + shared) +
          (others.empty() ? "" : "\n### Other findings\n\n" + others);
@@ -261,7 +309,12 @@ std::string FormatDepartures(const Expectations& expectations, const ReadTextFn&
       " differs from its manual pages, and what it does where they specify nothing.\n"
       "Each entry links to a plan that reproduces it, which you can run with `cmapsim replay`; "
       "cmapsim's tests run all of these plans.\n"
-      "`cmapsim explain CLAUSE` shows which part of a manual page a clause comes from.\n\n" +
+      "`cmapsim explain CLAUSE` shows which part of a manual page a clause comes from.\n\n"
+      "A result is a return code or the name of an outcome, written as in an expectations file.\n"
+      "`blocked` means that the call never returns, and `no order explains it` means that the "
+      "calls are not linearizable.\n"
+      "`left:` is followed by the resources that leak, and `told` means that the tracker is "
+      "notified.\n\n" +
       FormatViolations(departures, read) + FormatFailedCalls(failed_calls) +
       FormatUndocumented(undocumented);
   while (out.ends_with("\n\n")) out.pop_back();

@@ -22,7 +22,7 @@ TEST(DeparturesTest, NameTheTransportOfTheirPlanWithoutARecord) {
   ASSERT_TRUE(expectations) << expectations.error();
   const std::string text = FormatDepartures(
       *expectations, [](const std::string& /*path*/) { return "# Short.\ntransport: socket\n"; });
-  EXPECT_TRUE(made_up::Has(text, "over `socket`; other targets are not recorded."));
+  EXPECT_TRUE(made_up::Has(text, "the `socket` transport; other targets are not recorded."));
   EXPECT_TRUE(made_up::Has(text, "Result: `CS_OK` ([short.yaml]"));
   EXPECT_TRUE(made_up::Has(text, "- Result: `a | b` ([order.yaml]"));
 }
@@ -38,7 +38,9 @@ TEST(DeparturesTest, NameVersionsAndTargetsThatDifferFromTheUsualOnes) {
       FormatDepartures(*expectations, [](const std::string& /*path*/) { return ""; });
   EXPECT_TRUE(made_up::Has(text, "The affected versions are 1.2."));
   EXPECT_TRUE(made_up::Has(text, "It overflows. Versions: 1.3."));
-  EXPECT_TRUE(made_up::Has(text, "in simulation over `shm`, and live over `socket`."));
+  EXPECT_TRUE(made_up::Has(
+      text,
+      "in simulation with the `shm` transport, and on a real daemon with the `socket` transport."));
 }
 
 }  // namespace
