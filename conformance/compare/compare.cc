@@ -28,8 +28,8 @@ constexpr int64_t kJudgedForSure = 20;
 
 constexpr std::pair<Kind, std::string_view> kKinds[] = {
     {Kind::kNewlyFailing, "newly failing"},          {Kind::kFixed, "fixed"},
-    {Kind::kDepartureGone, "known departures gone"}, {Kind::kNewDeparture, "known departures new"},
-    {Kind::kNotReached, "newly not reached"},        {Kind::kOutcomeChanged, "changed outcomes"},
+    {Kind::kDepartureGone, "known departures gone"}, {Kind::kNewDeparture, "new known departures"},
+    {Kind::kNotReached, "no longer reached"},        {Kind::kOutcomeChanged, "changed outcomes"},
     {Kind::kByChance, "possibly by chance"},         {Kind::kNotRetested, "not tested as before"},
 };
 
@@ -287,7 +287,7 @@ void AddNotesOnChangedSetup(const RecordedTarget& before, const RecordedTarget& 
     note(file.role + ": " + DescribeFile(*old) + ", now " + DescribeFile(file));
   }
   const std::string tested = after.target.name == "cluster" ? "corosync: " : "libcmap: ";
-  if (!differ) note(tested + DescribeFile(FilesOf(after).front()) + ", the same in both");
+  if (!differ) note(tested + DescribeFile(FilesOf(after).front()) + ", unchanged");
   if (before.seed != after.seed) note(fmt::format("seed: {}, now {}", before.seed, after.seed));
   if (before.cases != after.cases) {
     note(fmt::format("{}: {}, now {}", after.target.name, FormatCaseCount(before.cases),
@@ -437,7 +437,7 @@ std::string DescribeOmission(const RecordedTarget& old, const RecordedTarget& no
 
 std::string DescribeOmission(const RecordedSearch& old, const RecordedSearch& now) {
   // After a change of the program, the same fault may belong to another shard.
-  if (now.identity.shard.count != 1) return "it is only one shard";
+  if (now.identity.shard.count != 1) return "it covers only one shard";
   const std::string why = OmissionByOptions(old.identity, now.identity, SearchSubject::kProgram);
   return !why.empty() ? why : OmissionByInputs(old.identity, now.identity);
 }
@@ -458,7 +458,7 @@ void DowngradeUnprovenFixes(const Record& old, const Record& now, Comparison& ou
     if (change.target != ComparedName(now) || !is_fix || HasRepeatedPlanOf(now, change.clause))
       continue;
     change.kind = Kind::kNotRetested;
-    AddIfNew(change.target + ": the new search cannot confirm a fix: " + why, out.notes);
+    AddIfNew(change.target + ": the new search cannot confirm a fix, because " + why, out.notes);
   }
 }
 
@@ -507,7 +507,7 @@ int ComparePairs(const std::vector<Record>& before, const std::vector<Record>& a
   for (const Record& old : before) {
     if (std::ranges::count(after, name_of(old), name_of) > 0) continue;
     out.notes.push_back(name_of(old) + ": only in the old file; not compared");
-    out.problem = "a target is no longer tested: " + name_of(old);
+    out.problem = "the target \"" + name_of(old) + "\" is missing from the new file";
   }
   return pairs;
 }
@@ -533,7 +533,7 @@ Comparison CompareFiles(const ResultFile& before, const ResultFile& after) {
   const int targets = ComparePairs(before.targets, after.targets, comparison);
   const int searches = ComparePairs(before.searches, after.searches, comparison);
   if (targets + searches == 0)
-    comparison.problem = "no target is in both files: nothing was compared";
+    comparison.problem = "the two files have no target in common, so nothing was compared";
   return comparison;
 }
 

@@ -56,7 +56,7 @@ TEST(CompareTraces, ShowsTheFirstDifference) {
   after.traces[2].plan = "new.yaml";
   const std::string text = FormatComparison(Compare({before}, {after}));
   EXPECT_EQ(text,
-            "libcmap: /lib/libcmap.so.4 (sha256 ab12), the same in both\n"
+            "libcmap: /lib/libcmap.so.4 (sha256 ab12), unchanged\n"
             "\n"
             "libcmap, simulated, shm: plans whose traces differ (left: before, right: now)\n"
             "  a.yaml, from line 2\n"
@@ -64,8 +64,8 @@ TEST(CompareTraces, ShowsTheFirstDifference) {
             "    0 < 0 CS_OK  | 0 = crash SIGSEGV\n"
             "    0 = finished | \n"
             "\n"
-            "0 newly failing, 0 fixed, 0 known departures gone, 0 known departures new, "
-            "0 newly not reached, 0 changed outcomes, 1 changed trace\n");
+            "0 newly failing, 0 fixed, 0 known departures gone, 0 new known departures, 0 no "
+            "longer reached, 0 changed outcomes, 1 changed trace\n");
 }
 
 TEST(Compare, ShowsNewFailuresWithTheirEvidence) {
@@ -118,7 +118,7 @@ TEST(Compare, ALostTargetGives2UnlessSomethingIsNewlyFailing) {
   std::vector before(2, Target({SituationWith("a", kPass, 100)}));
   before[1].target.name = "libcmap, live, shm";
   const Comparison comparison = Compare(before, {before[0]});
-  EXPECT_EQ(comparison.problem, "a target is no longer tested: libcmap, live, shm");
+  EXPECT_EQ(comparison.problem, "the target \"libcmap, live, shm\" is missing from the new file");
   EXPECT_EQ(comparison.status(), 2);
   EXPECT_EQ(Compare(before, {Target({SituationWith("a", kFail, 100, 1)})}).status(), 1);
   EXPECT_EQ(Compare({before[0]}, before).status(), 0);
@@ -201,9 +201,9 @@ TEST(Compare, MatchesByClauseIfAFileHasNoSituations) {
 
 TEST(Compare, SaysThatNoTargetIsInBoth) {
   const Comparison comparison = Compare({Target({})}, {});
-  EXPECT_EQ(comparison.problem, "no target is in both files: nothing was compared");
+  EXPECT_EQ(comparison.problem, "the two files have no target in common, so nothing was compared");
   EXPECT_TRUE(Has(FormatComparison(comparison), "only in the old file; not compared"));
-  EXPECT_TRUE(Has(FormatComparison(comparison), "\nno target is in both files"));
+  EXPECT_TRUE(Has(FormatComparison(comparison), "\nthe two files have no target in common"));
   EXPECT_EQ(Compare({Target({})}, {Target({})}).problem, "");
 }
 

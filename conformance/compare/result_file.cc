@@ -30,7 +30,8 @@ void ReadTarget(const nlohmann::json& json, const std::string& place, RecordedTa
   }
   if (json.contains("search")) {
     throw WrongJson(
-        "these are the results of a program, which only `cmapsim report` and `compare` can read");
+        "the file contains results for a program; only `cmapsim report` and `cmapsim compare` can "
+        "read such files");
   }
   target.format = 0;
   target.has_ids = json.contains("ids");

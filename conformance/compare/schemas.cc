@@ -216,17 +216,20 @@ Json FaultSchema() {
            EnumSchema(FaultNames()),
            "The name of the fault, as layer.operation.effect; see docs/reference/faults.md.")},
       {"nth", WithDescription(kCount,
-                              "The occurrence at which the fault is injected, counted from 1; 0 "
-                              "means every occurrence.")},
-      {"from", WithDescription({{"type", "integer"}, {"minimum", 1}},
-                               "Injects the fault at this occurrence and all later ones.")},
+                              "Injects the fault at the Nth matching call or request, counted from "
+                              "1; 0 means every one.")},
+      {"from", WithDescription(
+                   {{"type", "integer"}, {"minimum", 1}},
+                   "Injects the fault at the Nth matching call or request and at all later ones.")},
       {"one_in",
-       WithDescription({{"type", "integer"}, {"minimum", 1}},
-                       "Injects the fault at each occurrence with a probability of 1 in N.")},
+       WithDescription(
+           {{"type", "integer"}, {"minimum", 1}},
+           "Injects the fault at each matching call or request with a probability of 1 in N.")},
       {"optional", WithDescription({{"type", "boolean"}},
-                                   "The run does not fail if the fault is never injected.")},
+                                   "Allows the run to pass even if the fault is never injected.")},
       {"process", WithDescription({{"type", "string"}, {"pattern", "^[A-Za-z0-9._+-]{1,31}$"}},
-                                  "Counts the calls of all processes that run this program.")}};
+                                  "Applies the fault to all processes that run this program, and "
+                                  "counts their calls together.")}};
   for (size_t i = 0; i < FaultFieldNames().size(); ++i) {
     properties[std::string(FaultFieldNames()[i])] =
         SchemaOfField<Fault>(static_cast<FaultField>(i));
@@ -294,18 +297,20 @@ Json SchemaOfTarget() {
       "The tested files with their versions and hashes, the kernel, cmapsim's commit, and the "
       "command that repeats the check.";
   keys["counts"]["description"] =
-      "The number of clauses with each verdict, according to the manual pages.";
+      "The number of clauses with each verdict when the target is compared with the manual pages.";
   keys["compatible_counts"]["description"] =
-      "The number of clauses with each verdict, according to corosync's behaviour.";
+      "The number of clauses with each verdict when the target is compared with corosync.";
   keys["results"]["description"] =
-      "The verdicts of each clause for each property that tested it, with an example failure.";
-  keys["situations"]["description"] = "Each tested situation, with the library's results in it.";
+      "For each clause and each property that tested it, the verdicts and an example failure.";
+  keys["situations"]["description"] =
+      "The situations that were tested, each with the library's results.";
   keys["causes"]["description"] =
-      "The failures, grouped by the clause that failed first in a case.";
+      "The failures, grouped by the first clause that failed in each case.";
   keys["plans"]["description"] =
-      "Example plans, each with the command that runs it and, if available, its trace and a C "
-      "program.";
-  keys["traces"]["description"] = "The traces of the shipped plans against the simulated service.";
+      "Example plans, each with the command that runs it and, if available, its trace and an "
+      "equivalent C program.";
+  keys["traces"]["description"] =
+      "The traces from running the shipped plans against the simulated service.";
   keys["lacking"]["description"] = "The clauses that have too little evidence.";
   return schema;
 }
@@ -327,45 +332,47 @@ Json SchemaOfSearch() {
 
 std::string PlanSchema() {
   Json schema = SchemaHeader(
-      "a plan", "One run: the steps of the client, concurrent events, and the faults to inject.");
+      "a plan",
+      "Describes one run: the client's steps, concurrent events, and the faults to inject.");
   const Json steps = ArrayOf(Ref("step"));
   schema.update(Object(
       {{"cmapsim", WithDescription({{"const", 1}}, "The version of the plan format.")},
        {"seed",
-        WithDescription(Ref("handle"), "The seed of the host's random numbers; 0 by default.")},
+        WithDescription(Ref("handle"),
+                        "The seed for the random numbers of the simulated host; 0 by default.")},
        {"transport",
         WithDescription({{"enum", {"shm", "socket"}}}, "libqb's transport; shm by default.")},
        {"corosync", WithDescription(ReleaseSchema(), "The corosync version to simulate.")},
-       {"horizon",
-        WithDescription(
-            Ref("duration"),
-            "The virtual time after which a run that is only waiting is reported as a stall.")},
+       {"horizon", WithDescription(Ref("duration"),
+                                   "The limit on virtual time. A run that is still waiting when it "
+                                   "expires is reported as a stall.")},
        {"clock",
-        Object(
-            {{"reading",
-              WithDescription(Ref("duration"),
-                              "How far virtual time advances each time that a clock is read.")},
-             {"jumps", WithDescription({{"type", "boolean"}},
-                                       "Whether the clock of a real service skips long waits.")}},
-            {})},
+        Object({{"reading",
+                 WithDescription(Ref("duration"),
+                                 "How far virtual time advances each time that a clock is read.")},
+                {"jumps", WithDescription({{"type", "boolean"}},
+                                          "Whether the clock jumps ahead to skip long waits when a "
+                                          "real service is used.")}},
+               {})},
        {"watch_process",
         WithDescription(
             {{"type", "boolean"}},
-            "Whether the trace records the changes that a library makes to its process.")},
+            "Whether the trace records the changes that a library makes to process-wide state.")},
        {"generated",
-        WithDescription(
-            {{"type", "boolean"}},
-            "Marks a plan that a search generated; programs then write to an overlay.")},
+        WithDescription({{"type", "boolean"}},
+                        "Marks a plan as generated by a search. A program that runs with such a "
+                        "plan writes to an overlay instead of the real files.")},
        {"keys", WithDescription(InitialKeysSchema(), "The service's initial keys.")},
-       {"added_keys", WithDescription(InitialKeysSchema(),
-                                      "Initial keys in addition to those of a fresh corosync.")},
+       {"added_keys",
+        WithDescription(InitialKeysSchema(),
+                        "Keys to add to the initial keys of a newly started corosync.")},
        {"removed_keys",
         WithDescription(ArrayOf(InitialKeyNameSchema()),
-                        "Keys to remove from the initial keys of a fresh corosync.")},
+                        "Keys to remove from the initial keys of a newly started corosync.")},
        {"faults", WithDescription(ArrayOf(Ref("fault")), "The faults to inject.")},
        {"tasks", WithDescription(ArrayOf(Object({{"task", Integer(1, kMaxTask)}, {"steps", steps}},
                                                 {"task", "steps"})),
-                                 "Threads of the client; a `start` step starts one.")},
+                                 "Additional client threads, each started by a `start` step.")},
        {"schedule",
         WithDescription(
             Object({{"one_in",
@@ -387,7 +394,8 @@ std::string PlanSchema() {
   schema["definitions"]["reaction"] = Object(
       {{"nth",
         WithDescription(
-            kCount, "The callback invocation that runs these steps; 0 means every invocation.")},
+            kCount,
+            "Runs these steps in the Nth invocation of the callback; 0 means every invocation.")},
        {"steps", steps}},
       {"steps"});
   schema["definitions"]["fault"] = FaultSchema();
@@ -400,25 +408,27 @@ std::string ExpectationsSchema() {
   const Json expectation = Object(
       {{"clause", WithDescription(kText, "The id of a clause; `cmapsim explain` lists them.")},
        {"situation",
-        WithDescription(SituationSchema(), "The id of a situation; usual by default.")},
-       {"calls",
-        WithDescription(
-            texts,
-            "The calls that fail, either anywhere or in a situation such as errno.in_request.")},
-       {"errnos", WithDescription(texts, "The errnos of these calls; all by default.")},
+        WithDescription(SituationSchema(), "The id of a situation; `usual` by default.")},
+       {"calls", WithDescription(texts,
+                                 "The C library calls whose failure causes the departure. A "
+                                 "`situation` such as errno.in_request limits where they fail.")},
+       {"errnos",
+        WithDescription(texts, "The errno values with which the calls fail; all by default.")},
        {"caller",
-        WithDescription(Json{{"enum", {"libqb", "libcmap"}}},
-                        "Requires `calls`. The library that makes those calls; any by default.")},
+        WithDescription(
+            Json{{"enum", {"libqb", "libcmap"}}},
+            "The library that makes the failing calls; any by default. Requires `calls`.")},
        {"accept", WithDescription(texts, "The outcomes that are accepted.")},
        {"in", WithDescription(
-                  texts, "Requires `calls`. The functions in which the outcomes are accepted.")},
-       {"after", WithDescription(texts,
-                                 "Requires `calls`. One of these must have occurred since the "
-                                 "failed call. Each is a function name or `wrong result`.")},
+                  texts, "The functions for which the outcomes are accepted. Requires `calls`.")},
+       {"after",
+        WithDescription(texts,
+                        "A list of function names or `wrong result`. The entry applies only if one "
+                        "of them has occurred since the failed call. Requires `calls`.")},
        {"versions",
         WithDescription(
             {{"type", {"string", "number", "array"}}},
-            "The versions known to have the departure: 3.1.7, or a range such as 3.0.0..3.1.10.")},
+            "The versions known to have the departure, such as 3.1.7 or the range 3.0.0..3.1.10.")},
        {"libqb", WithDescription({{"type", {"string", "number", "array"}}},
                                  "The affected versions of libqb, if libqb causes the departure.")},
        {"mended",
@@ -441,18 +451,17 @@ std::string ExpectationsSchema() {
        {"shows", WithDescription(ArrayOf({{"enum", {"shm", "socket", "live shm", "live socket"}}}),
                                  "The targets on which the plan reproduces the departure.")}},
       {"clause", "accept", "reason", "evidence"});
-  Json schema =
-      SchemaHeader("expectations", "Where a target departs from the manual pages, and why.");
+  Json schema = SchemaHeader("expectations",
+                             "Records where a target departs from the manual pages, and why.");
   schema.update(
       Object({{"target", kText},
               // Allow true and false too, because YAML 1.1 reads yes and no as booleans.
               {"compatible", {{"enum", {"yes", "no", true, false}}}},
               {"version", {{"type", {"string", "number"}}}},
               {"libqb", {{"type", {"string", "number"}}}},
-              {"revision",
-               WithDescription(
-                   {{"type", "integer"}},
-                   "In a copy of corosync's expectations file, the revision that was copied.")},
+              {"revision", WithDescription({{"type", "integer"}},
+                                           "If this file is a copy of corosync's expectations "
+                                           "file, the revision of the original.")},
               {"lacks", WithDescription(AnyOf({kText, ArrayOf(kText)}),
                                         "The functions that the library does not have.")},
               {"expectations", ArrayOf(expectation)}},

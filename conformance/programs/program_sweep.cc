@@ -199,7 +199,7 @@ class ProgramSubject : public SweepSubject {
     std::ranges::move(TrialsOfSituations(baseline_), std::back_inserter(trials));
     if (!options_.faults && RemoveHostFaultsInTools(baseline_, trials) > 0) {
       baseline_.told.emplace_back(
-          "the corosync tools that the program starts get only service faults; use "
+          "only service faults are injected into the corosync tools that the program starts; use "
           "--faults='host.*' to inject host faults into them");
     }
     if (const int64_t alike =
@@ -211,8 +211,8 @@ class ProgramSubject : public SweepSubject {
     }
     if (const auto early = EarlyCallsIn(baseline_.run.trace)) {
       baseline_.told.push_back("the program makes " + std::to_string(early->count) +
-                               " calls before its first libcmap call, as interpreters do; no host "
-                               "faults are injected into these calls");
+                               " C library calls before its first libcmap call, which is typical "
+                               "of interpreters; no host faults are injected into these calls");
     }
     return trials;
   }
@@ -257,7 +257,7 @@ class ProgramSubject : public SweepSubject {
     if (sample.of > 0) {
       not_in_sample_ = static_cast<int64_t>(sample.of - trials.size());
       baseline_.told.push_back(
-          "the runs are long, so only a sample of the faults is injected; it covers " +
+          "the runs are long, so only a sample of the faults is injected; the sample covers " +
           std::to_string(sample.met) + " of the " + std::to_string(sample.places) +
           " combinations of fault kind and call site");
     }
@@ -326,7 +326,7 @@ class ProgramSubject : public SweepSubject {
       } else {
         report.baseline.told.push_back(
             "the program was not tested in a cluster " + state +
-            ", because corosync rejects the configuration for this state");
+            ", because corosync rejects the configuration that this test needs");
       }
     }
     for (const ProgramCause& cause : report.not_repeated)

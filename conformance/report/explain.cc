@@ -122,7 +122,7 @@ std::string JoinAcceptedOutcomes(const Expectation& e) {
 // "send, recv: EINTR"
 std::string FormatCallsAndErrnos(const Expectation& e) {
   return fmt::format("{}{}: {}", fmt::join(e.calls, ", "),
-                     e.caller ? fmt::format(" of {}", LibraryName(*e.caller)) : "",
+                     e.caller ? fmt::format(" from {}", LibraryName(*e.caller)) : "",
                      e.errnos.empty() ? "any errno" : fmt::format("{}", fmt::join(e.errnos, ", ")));
 }
 

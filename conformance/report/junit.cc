@@ -59,7 +59,7 @@ std::string ClassName(std::string_view target) {
 std::string DescribeCause(const CheckCause& cause) {
   std::string text = cause.clause;
   if (cause.of > 0) {
-    text += fmt::format(": fails first in {} of {}", cause.cases, Count(cause.of, "case"));
+    text += fmt::format(": first clause to fail in {} of {}", cause.cases, Count(cause.of, "case"));
   }
   if (cause.also.empty()) return text;
   return text + fmt::format("; causes {} to fail: {}", Count(cause.also.size(), "other clause"),

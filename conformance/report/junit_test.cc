@@ -181,8 +181,9 @@ TEST(JunitTest, AFailureNamesItsCause) {
             "caused by a.unlike: two: expected <this>, got \"that\" & more");
   EXPECT_NE(failures[0]->text.find("\ncause: a.unlike\n"), std::string::npos);
   EXPECT_EQ(failures[1]->attributes.at("message"), "one: not as corosync") << "the cause itself";
-  EXPECT_EQ(xml.Named("property").back()->attributes.at("value"),
-            "a.unlike: fails first in 3 of 4 cases; causes 1 other clause to fail: a.fails");
+  EXPECT_EQ(
+      xml.Named("property").back()->attributes.at("value"),
+      "a.unlike: first clause to fail in 3 of 4 cases; causes 1 other clause to fail: a.fails");
 }
 
 TEST(JunitTest, ATargetThatWasNotTestedIsSkipped) {

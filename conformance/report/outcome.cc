@@ -223,11 +223,11 @@ std::vector<std::string> DescribeOmittedCases(const TargetReport& report) {
 
 std::string DescribeMissingEvidence(const search::ClauseLackingEvidence& lacking, size_t parts) {
   if (lacking.parts.empty()) {
-    return fmt::format("{}: tested in {}, needs {}", lacking.clause, Count(lacking.cases, "case"),
-                       kCasesWanted);
+    return fmt::format("{}: tested in {}, but needs at least {}", lacking.clause,
+                       Count(lacking.cases, "case"), kCasesWanted);
   }
-  return lacking.clause +
-         ": too few cases for: " + Few(lacking.parts, parts == 0 ? lacking.parts.size() : parts);
+  return lacking.clause + ": too few cases for these parts: " +
+         Few(lacking.parts, parts == 0 ? lacking.parts.size() : parts);
 }
 
 std::string ListMissingEvidence(const TargetReport& report, std::string_view indent, size_t clauses,
@@ -238,7 +238,7 @@ std::string ListMissingEvidence(const TargetReport& report, std::string_view ind
     text += fmt::format("{}{}\n", indent, DescribeMissingEvidence(all[i], parts));
   }
   if (all.size() > clauses)
-    text += fmt::format("{}and {} more (-v)\n", indent, all.size() - clauses);
+    text += fmt::format("{}and {} more (use -v to list them)\n", indent, all.size() - clauses);
   return text;
 }
 

@@ -158,8 +158,9 @@ class Summary {
       for (const std::string& name : report.target.lacking_features) of_service.insert(name);
     }
     if (!functions.empty()) {
-      out_ += fmt::format("not reached: all clauses of functions that are not offered: {}\n",
-                          fmt::join(functions, ", "));
+      out_ += fmt::format(
+          "not reached: all clauses for these functions, which the library does not offer: {}\n",
+          fmt::join(functions, ", "));
     }
     if (!of_service.empty()) {
       out_ += fmt::format("not offered by the service: {}\n", fmt::join(of_service, ", "));
@@ -218,7 +219,8 @@ class Summary {
     }
     const size_t most = fails_ ? 1 : kMendedNamed;
     for (size_t i = 0; i < std::min(mended.size(), most); ++i) out_ += mended[i] + "\n";
-    if (mended.size() > most) out_ += fmt::format("and {} more fixed (-v)\n", mended.size() - most);
+    if (mended.size() > most)
+      out_ += fmt::format("and {} more fixed (use -v to list them)\n", mended.size() - most);
   }
 
   // Writes each cause once, even if several targets show it.
@@ -242,7 +244,8 @@ class Summary {
     for (const auto& [key, one] : told) {
       const auto& [cause, targets, debug] = one;
       if (number == kCausesShown) {
-        out_ += fmt::format("and {} more (-v)\n", Count(told.size() - number, "cause"));
+        out_ += fmt::format("and {} more (use -v to list them)\n",
+                            Count(told.size() - number, "cause"));
         break;
       }
       if (number == 0) out_ += "\n";

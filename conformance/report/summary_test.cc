@@ -116,8 +116,8 @@ TEST(Summary, NamesFunctionsThatAreNotOffered) {
   TargetReport report = Named("libcmap, simulated, shm");
   report.target.lacking_functions = {"cmap_inc", "cmap_dec"};
   EXPECT_TRUE(Has(SummaryOf({report}),
-                  "\nnot reached: all clauses of functions that are not offered: cmap_dec, "
-                  "cmap_inc\n"));
+                  "\nnot reached: all clauses for these functions, which the library does not "
+                  "offer: cmap_dec, cmap_inc\n"));
 }
 
 TEST(Summary, ShowsEachCauseOnceWithWhatElseFailed) {

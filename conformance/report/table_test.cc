@@ -135,13 +135,13 @@ TEST(Table, NamesClausesThatLackEvidenceAndSaysSoInTheLastLine) {
   report.lacking[0].parts = {"a", "b", "c", "d", "e"};
   const std::string text = FormatTable({{report}});
   EXPECT_TRUE(Has(text,
-                  "  too little evidence for 14 clauses\n    c.0: too few cases for: a, b, c, d "
-                  "and 1 more\n    c.1: tested in 1 case, needs 3\n"));
-  EXPECT_TRUE(Has(text, "    and 2 more (-v)\n"));
+                  "  too little evidence for 14 clauses\n    c.0: too few cases for these parts: "
+                  "a, b, c, d and 1 more\n    c.1: tested in 1 case, but needs at least 3\n"));
+  EXPECT_TRUE(Has(text, "    and 2 more (use -v to list them)\n"));
   EXPECT_TRUE(text.ends_with("\ninconclusive: 14 clauses with too little evidence\n")) << text;
   const std::string all = FormatTable({{report}}, {.verbose = true});
-  EXPECT_TRUE(Has(all, "    c.0: too few cases for: a, b, c, d, e\n"));
-  EXPECT_TRUE(Has(all, "    c.13: tested in 1 case, needs 3\n"));
+  EXPECT_TRUE(Has(all, "    c.0: too few cases for these parts: a, b, c, d, e\n"));
+  EXPECT_TRUE(Has(all, "    c.13: tested in 1 case, but needs at least 3\n"));
 }
 
 TEST(Table, IsPlainTextUnlessAskedForColours) {

@@ -21,7 +21,7 @@ constexpr char kOnlySimulated[] = "these cases need the simulated service";
 constexpr char kOnlyVirtual[] =
     "these cases need thread scheduling, which is not possible in real time";
 constexpr char kOneThread[] = "these cases need several threads, but a driver has only one";
-constexpr char kOnlyCorosync[] = "these cases need the real corosync on the virtual clock";
+constexpr char kOnlyCorosync[] = "these cases need the real corosync, running in virtual time";
 
 class JobChooser {
  public:

@@ -60,9 +60,9 @@ const KnownFinding* FindKnown(const std::string& signature, const SweptFinding& 
 
 std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts, bool is_sample) {
   std::string text =
-      fmt::format("{}: {}, {} of them hit; {}, {}, {} with all faults injected", what,
-                  Count(counts.points, "fault point"), counts.points_taken,
-                  Count(counts.faults, "fault"), Count(counts.runs, "run"), counts.taken);
+      fmt::format("{}: {} planned; {} of {} hit; injected successfully in {} of {}", what,
+                  counts.faults, counts.points_taken, Count(counts.points, "fault point"),
+                  counts.taken, Count(counts.runs, "run"));
   if (counts.left_out > 0)
     text += "; " + Count(counts.left_out, "fault") + " skipped because of hangs";
   if (counts.repeated > 0)
@@ -136,8 +136,8 @@ std::string FormatSweep(const LibrarySweepReport& report) {
   for (const auto& [name, counts] : report.classes) {
     text += fmt::format("  {:<27} {:>8} {:>9}\n", name, counts.points, counts.faults);
   }
-  text += FormatSweepCounts("one at a time", report.singles);
-  if (report.pairs.faults > 0) text += FormatSweepCounts("two at a time", report.pairs);
+  text += FormatSweepCounts("single faults", report.singles);
+  if (report.pairs.faults > 0) text += FormatSweepCounts("fault pairs", report.pairs);
   SweepCounts all = report.singles;
   all.Add(report.pairs);
   for (const std::string& one : all.not_taken) text += "not injected: " + one + "\n";

@@ -25,7 +25,7 @@ void MarkKnown(LibrarySweepReport& report, const KnownFindings& known);
 [[nodiscard]] ErrorOr<void> WriteFindings(LibrarySweepReport& report, const std::string& directory,
                                           const TargetInfo& target);
 
-// "one at a time: 12 points, 12 of them taken; 80 faults, ...: complete"
+// "single faults: 80 planned; 12 of 12 fault points hit; ...: complete"
 [[nodiscard]] std::string FormatSweepCounts(const std::string& what, const SweepCounts& counts,
                                             bool is_sample = false);
 

@@ -79,7 +79,7 @@ WrittenCase CheckFunctions(const std::vector<std::string>& missing,
       // missing" would excuse any function.
       std::to_string(named.size()) + (lost.empty() ? " missing" : " missing and not listed"),
       fmt::format("expected every function of corosync/cmap.h, but {} {} missing: a program that "
-                  "uses a missing function fails at startup or at the call",
+                  "uses a missing function fails at startup or when it calls the function",
                   fmt::join(named, ", "), named.size() == 1 ? "is" : "are"),
       {}, lost.empty() ? Conformity::kConforms : Conformity::kDeparts);
   if (lost.empty())

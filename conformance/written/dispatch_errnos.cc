@@ -35,15 +35,16 @@ WrittenCase CompareCall(WrittenCase one, const Cells& cells) {
   const std::string outcome = cell->outcome.Sentence();
   if (IsUnrecorded(*cell)) {
     return one.Saw(outcome,
-                   "no result of corosync 3.1.7 is recorded for this call: " +
-                       situation.Sentence() + ": " + outcome,
+                   "got " + outcome +
+                       ", but no result is recorded for corosync 3.1.7 in this situation: " +
+                       situation.Sentence(),
                    situation, Conformity::kUndocumented);
   }
   one.cell = *cell;
   return one.SawUnlikeCorosync(
       outcome,
-      fmt::format("expected {} (as in corosync 3.1.7), got {}: {}", cell->of_corosync->Sentence(),
-                  outcome, situation.Sentence()),
+      fmt::format("expected {} (as in corosync 3.1.7), got {}; situation: {}",
+                  cell->of_corosync->Sentence(), outcome, situation.Sentence()),
       situation);
 }
 

@@ -19,7 +19,7 @@ namespace cmapsim {
 inline namespace written {
 namespace {
 
-constexpr char kNoPlan[] = "cmapsim has no plan that causes this error code yet";
+constexpr char kNoPlan[] = "cmapsim does not yet have a plan that causes this error code";
 
 WrittenCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness = {}) {
   const std::string way = witness.way.empty() ? "" : "/" + witness.way;
@@ -44,7 +44,7 @@ std::string WhyCallShowsNothing(const FunctionErrorCode& pair, const Plan& plan,
     }
   }
   if (injected || plan.faults.empty()) return {};
-  return "the fault matched no call in " + pair.function;
+  return pair.function + " made no call that matches the fault";
 }
 
 // Judges a call that did not return the plan's code. If a fault has hit it, the library may have
@@ -149,7 +149,9 @@ WrittenCase JudgeErrorWitness(const FunctionErrorCode& pair, const ErrorWitness&
       call.returned != kNotReturned ? call.result : EndingOf(trace).value_or(TraceEnding()).words);
   const Situation situation(SituationId::kPlan, WrittenPlan{witness.path, {}}.stem());
   why = witness.means +
-        (witness.possible ? "" : " (This tests robustness: it cannot happen on a correct system.)");
+        (witness.possible
+             ? ""
+             : " (This is a robustness test: the situation cannot occur on a correct system.)");
   if (outcome == pair.code) return one.Saw(outcome, why, situation);
   const Conformity conformity = JudgeOtherOutcome(witness.plan, trace, call);
   if (conformity == Conformity::kConforms) {

@@ -152,7 +152,7 @@ TEST(ErrorWitness, DepartsIfTheRunEndsInTheCall) {
 
 TEST(ErrorWitness, ShowsNothingIfTheFaultMissedTheCall) {
   EXPECT_EQ(CaseOfTrace(kInSet + "0 < 1 CS_ERR_INTERRUPT\n0 = finished\n").detail,
-            "the fault matched no call in cmap_set");
+            "cmap_set made no call that matches the fault");
   const WrittenCase early = CaseOfTrace(
       "0 > 0 initialize connection=0\n0 * 0 host.send.errno nth=2\n0 < 0 CS_ERR_INTERRUPT\n"
       "0 > 1 set connection=0\n0 < 1 CS_ERR_BAD_HANDLE\n0 = finished\n");

@@ -26,7 +26,7 @@ namespace {
 
 // The matrix has hundreds of cells. Beside a real daemon it takes as long as a whole check.
 constexpr char kOnlyWhereAsked[] =
-    "tested against a real daemon only with --clause=undocumented.dispatch_errno";
+    "to test this clause against a real daemon, use --clause=undocumented.dispatch_errno";
 constexpr std::string_view kDispatchErrors = id::cmap_dispatch_errors_CS_ERR_INTERRUPT;
 
 bool WitnessesErrorCode(const WrittenPlan& plan) {

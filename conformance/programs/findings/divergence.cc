@@ -84,10 +84,10 @@ std::string FormatDivergence(const ProgramOutcome& baseline, const ProgramOutcom
   if (common < lines.size()) {
     const size_t before = std::min(common, kLinesBefore);
     text +=
-        "  Each line has the virtual time in ns and a mark: > call, < return, ! callback,\n"
+        "  Each line shows the virtual time in ns and a mark: > call, < return, ! callback,\n"
         "  ~ end of the callback, * injected fault, @ plan step, = end of the run.\n"
-        "  Call numbers continue from the plan's step numbers, so they may differ between the "
-        "runs.\n";
+        "  Call numbers may differ between the runs, because they start after the plan's last "
+        "step.\n";
     if (before > 0) {
       text += "  Common to both runs (line numbers refer to trace.txt):\n" +
               Excerpt(std::span(lines).subspan(common - before, before), true);

@@ -112,9 +112,9 @@ void PreferFaultInId(ProgramCause& cause, const Baseline& baseline, const Reprod
 }
 
 std::string NoteOnUnrepeatedCause(const ProgramCause& cause) {
-  return "ignored a finding that a second run with " + DisturbanceText(cause.trial) +
-         " did not reproduce: " + std::string(FindingKindName(cause.finding.kind)) + ", " +
-         cause.detail;
+  return "ignored a finding that was not reproduced when the run with " +
+         DisturbanceText(cause.trial) +
+         " was repeated: " + std::string(FindingKindName(cause.finding.kind)) + ", " + cause.detail;
 }
 
 }  // namespace programs

@@ -237,7 +237,7 @@ std::string FormatPlaces(const ProgramCause& cause) {
     if (!text.ends_with(section)) text += section;
   }
   if (cause.places.faults.empty() && cause.places.line)
-    text += FormatStackSection("Where the program is when the run diverges from the baseline run",
+    text += FormatStackSection("Call stack where the run diverges from the baseline run",
                                *cause.places.line);
   const ProcessStack* const wrong = WhereWrong(cause);
   if (!TextOfPlace(wrong).empty() && wrong != WhereInjected(cause))

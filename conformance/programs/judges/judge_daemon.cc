@@ -75,10 +75,9 @@ class DaemonJudge {
     constexpr Nanos kTimesAsLong = 10;  // times the baseline run's processor time
     const Nanos worked_ns = life_.CensusAt(INT64_MAX).worked_ns;
     if (worked_ns < kLong + kTimesAsLong * usual_.CensusAt(INT64_MAX).worked_ns) return {};
-    return ProgramFinding{
-        FindingKind::kSpins,
-        "the program keeps making calls for " + RoundedToSeconds(worked_ns) + " without waiting",
-        "busy"};
+    return ProgramFinding{FindingKind::kSpins,
+                          "the program runs in a busy loop for " + RoundedToSeconds(worked_ns),
+                          "busy"};
   }
 
   [[nodiscard]] MaybeFinding JudgeRetries() const {
@@ -141,8 +140,9 @@ class DaemonJudge {
     const ServiceUse& use = *life_.unasked;
     return ProgramFinding{
         FindingKind::kGivesUp,
-        use.request + " returns CS_ERR_TRY_AGAIN while corosync synchronises, and " + use.program +
-            (census_.alive.contains(use.program) ? " continues" : " exits") + " without retrying",
+        use.request + " returns CS_ERR_TRY_AGAIN while corosync is synchronising, and " +
+            use.program + (census_.alive.contains(use.program) ? " continues" : " exits") +
+            " without retrying",
         use.program + " " + use.request};
   }
 
@@ -186,10 +186,10 @@ class DaemonJudge {
         life_.CensusAt(life_.back_ns - kMillisecond).has_first && OutageWasLong() &&
         DisturbanceEnd(baseline_, trial_, run_) <= life_.back_ns &&
         std::ranges::any_of(life_.asked, is_back)) {
-      return ProgramFinding{FindingKind::kNoRecovery,
-                            "the program waits until corosync is back, reconnects, and then " +
-                                HowItEnds(plan_, run_),
-                            "ends later"};
+      return ProgramFinding{
+          FindingKind::kNoRecovery,
+          "the program reconnects when corosync is back, but then " + HowItEnds(plan_, run_),
+          "ends later"};
     }
     if (run_.ending.status != 0 || life_.lost_ns < 0) return {};
     return ProgramFinding{FindingKind::kNoRecovery,
@@ -354,7 +354,7 @@ class DaemonJudge {
     if (outages < 3 || !usual || !left || *left - *usual < outages) return {};
     return ProgramFinding{FindingKind::kLeftOpen,
                           "the program leaks " + std::to_string(*left - *usual) +
-                              " descriptors in " + std::to_string(outages) + " outages",
+                              " descriptors during " + std::to_string(outages) + " outages",
                           "descriptors"};
   }
 

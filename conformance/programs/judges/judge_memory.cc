@@ -105,7 +105,7 @@ MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,
     return {};
   }
   return WrongAnswer(
-      "an allocation fails while the program handles an event; it reports no error, and " +
+      "when an allocation fails during event handling, the program reports no error, but " +
           TextOfOmission(baseline, lacking),
       "dropped");
 }
@@ -117,7 +117,7 @@ MaybeFinding JudgeMemoryGrowth(const Baseline& baseline, const Trial& trial,
   if (run.ending != baseline.run.ending || more < times) return {};
   return ProgramFinding{FindingKind::kGrows,
                         "the program ends with " + std::to_string(more) +
-                            " more allocated blocks of memory than in the baseline run"};
+                            " more allocated memory blocks than in the baseline run"};
 }
 
 }  // namespace programs

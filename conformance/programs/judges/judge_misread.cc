@@ -152,9 +152,9 @@ MaybeFinding JudgeShownValues(const Baseline& baseline) {
       if (CountOf(baseline.lines, old->first) < 2) continue;
       // Skip a line that does not depend on the map, because it has the old value only by chance.
       if (!baseline.statements.DependsOnMap(old->first)) continue;
-      return WrongAnswer("the program prints " + QuotedLine(old->first) + " again when " +
-                             response.key + " changes from " + TextOfValue(*before) + " to " +
-                             TextOfValue(*step.value) + ", so it shows the old value",
+      return WrongAnswer("when " + response.key + " changes from " + TextOfValue(*before) + " to " +
+                             TextOfValue(*step.value) + ", the program prints the old value " +
+                             QuotedLine(old->first) + " again",
                          "shown", old->first);
     }
   }
@@ -173,9 +173,10 @@ MaybeFinding JudgeMisread(const Baseline& baseline, const Trial& trial, const Pr
     for (const std::string& line : added) {
       // Report only a line that shows the old value, and that the baseline run has printed too.
       if (baseline.lines.count(line) == 0 || !HasAsWord(line, *surprise.key, text)) continue;
-      return WrongAnswer(
-          "the program prints " + QuotedLine(line) + " again when " + *surprise.key + " is deleted",
-          {}, line);
+      return WrongAnswer("when " + *surprise.key +
+                             " is deleted, the program prints the old value " + QuotedLine(line) +
+                             " again",
+                         {}, line);
     }
     return {};
   }

@@ -164,7 +164,7 @@ MaybeFinding JudgeUnrestoredKey(const Baseline& baseline, const Trial& trial,
     if (surprised) continue;
     std::string text = "the program " + HowItEnds(baseline.plan, run);
     text.append(" and leaves ").append(name).append(" set to ").append(value);
-    text += "; that value is meant to be temporary, so restore the key after an error too";
+    text += "; that value is meant to be temporary, so restore the key on error paths too";
     return ProgramFinding{FindingKind::kLostChange, std::move(text), "undone " + name};
   }
   return {};

@@ -107,8 +107,9 @@ class OutcomeJudge {
   MaybeFinding JudgeDaemonEnding() {
     // A daemon's run lasts only minutes, so a full trace means that it spins.
     if (run_.ending.limit == RunLimit::kTrace) {
-      return ProgramFinding{FindingKind::kSpins,
-                            "the program makes so many calls that the trace is full"};
+      return ProgramFinding{
+          FindingKind::kSpins,
+          "the program makes so many calls that the trace reaches its size limit"};
     }
     if (run_.trace.find(" reboots=1") != std::string::npos) return {};
     // Waiting is no finding if a stopped corosync holds the daemon up, or after a signal, because
@@ -136,13 +137,14 @@ class OutcomeJudge {
         return JudgeCrash();
       case EndingKind::kHang:
         return ProgramFinding{FindingKind::kHang,
-                              "the program stops making calls" + TextOfEndingPlace()};
+                              "the program hangs" + TextOfEndingPlace() +
+                                  ", without making any call that cmapsim intercepts"};
       case EndingKind::kLivelock:
         return ProgramFinding{FindingKind::kSpins,
-                              "the program makes calls in an endless loop" + TextOfEndingPlace()};
+                              "the program is stuck in a busy loop" + TextOfEndingPlace()};
       case EndingKind::kLimit:
         if (run_.ending.limit == RunLimit::kRealTime)
-          return ProgramFinding{FindingKind::kHang, "the program exceeds the limit on real time"};
+          return ProgramFinding{FindingKind::kHang, "the run exceeds the real-time limit"};
         return ProgramFinding{
             run_.ending.limit == RunLimit::kProcesses ? FindingKind::kForks : FindingKind::kFloods,
             "the program exceeds a limit, so the run ends with \"" + run_.ending.text + "\""};
@@ -175,8 +177,8 @@ class OutcomeJudge {
                          TextOfEndingPlace();
     if (FreesDanglingString()) {
       detail +=
-          ": double free of the pointer from a failed cmap_get_string, which libcmap has already "
-          "freed; do not use the pointer after an error";
+          ": double free, because a failed cmap_get_string has already freed the string; do not "
+          "use the pointer after an error";
     }
     return ProgramFinding{FindingKind::kCrash, std::move(detail)};
   }
@@ -374,8 +376,9 @@ class OutcomeJudge {
     // Skip a fault that never ends, because the program may still have been retrying at its end.
     if (baseline_.signal_ns >= 0 && DisturbanceEnd(baseline_, trial_, run_) == INT64_MAX) return {};
     if (const std::string key = FirstUndeletedKey(); !key.empty()) {
-      return ProgramFinding{FindingKind::kLostChange,
-                            TextOfEnding() + " and reports no error, but the map still has " + key};
+      return ProgramFinding{
+          FindingKind::kLostChange,
+          TextOfEnding() + " and reports no error, but the map still contains " + key};
     }
     if (run_.keys == baseline_.run.keys) return {};
     auto lacking = MissingLines(CountLines(baseline_.steady_keys, {}), CountLines(run_.keys, {}));

@@ -25,11 +25,11 @@ inline namespace programs {
 // From the worst to the least bad. Reports, file names and users' scripts contain the names.
 // clang-format off
 #define CMAPSIM_PROGRAM_FINDINGS(X)                                                                     \
-  X(kCrash,       "crash",             "The program is killed by a signal, triggers a sanitizer report, or has an uncaught programming error.") \
-  X(kWrongAnswer, "wrong answer",      "The program keeps running or exits with 0, but its output is wrong, incomplete, repeated or stale.") \
-  X(kLostChange,  "lost change",       "The program fails to set, delete or restore a key, although it does so in the run without faults.") \
-  X(kEmptied,     "emptied file",      "The program fails and leaves a file empty; after the run without faults, the file has content.") \
-  X(kUnexpected,  "not as expected",   "A run violates an --expect-* option, or fails --check.") \
+  X(kCrash,       "crash",             "The program is killed by a signal, triggers a sanitizer report, or raises an uncaught exception that indicates a bug.") \
+  X(kWrongAnswer, "wrong answer",      "The program keeps running or exits with status 0, but its output is wrong, incomplete, repeated or stale.") \
+  X(kLostChange,  "lost change",       "The program does not update a key that it sets, deletes or restores in the run without faults.") \
+  X(kEmptied,     "emptied file",      "The program fails and leaves a file empty. In the run without faults, it writes data to that file.") \
+  X(kUnexpected,  "not as expected",   "The run violates an --expect-* option, or the --check command fails.") \
   X(kStopped,     "silently stopped",  "The program stops reacting to changes, or exits early, without reporting an error.") \
   X(kNoRecovery,  "cannot recover",    "The program does not resume its work after the service is back.") \
   X(kGivesUp,     "gives up",          "The program does not retry a request that corosync refuses with CS_ERR_TRY_AGAIN.") \
@@ -38,16 +38,16 @@ inline namespace programs {
   X(kMultiplies,  "retries multiply",  "During an outage, the program retries at an increasing rate.") \
   X(kHasty,       "retries without a pause", "The program tries to connect ten or more times without pausing, and then gives up.") \
   X(kNoEnd,       "no end after signal", "The program keeps running after the signal that should terminate it.") \
-  X(kHang,        "hang",              "The program computes or blocks without making any call that cmapsim intercepts, or a run exceeds the limit on real time.") \
-  X(kSpins,       "livelock",          "The program makes calls in an endless loop, without waiting.") \
-  X(kFloods,      "output without end", "The program exceeds --output-limit.") \
+  X(kHang,        "hang",              "The program hangs without making any call that cmapsim intercepts, or the run exceeds the real-time limit.") \
+  X(kSpins,       "livelock",          "The program is stuck in a busy loop: it keeps making system or library calls, but never waits.") \
+  X(kFloods,      "output without end", "The program writes more output than --output-limit allows.") \
   X(kForks,       "processes without end", "The program keeps starting processes or threads until it reaches the limit.") \
   X(kWaits,       "waits for ever",    "The program is blocked forever.") \
   X(kMisuses,     "handle used after finalize", "The program calls libcmap with a handle that was already finalized.") \
   X(kUnknownHandle, "unknown handle",  "The program calls libcmap with a handle that it did not get from cmap_initialize.") \
   X(kGrows,       "memory grows",      "The program leaks memory each time the same event occurs.") \
   X(kLeftOpen,    "left open",         "The program leaks connections, descriptors, files, iterators or trackers.") \
-  X(kLeaks,       "memory leak",       "LeakSanitizer reports a leak that the run without faults does not have.")
+  X(kLeaks,       "memory leak",       "LeakSanitizer reports a leak that does not occur in the run without faults.")
 // clang-format on
 
 // The ways in which a program can go wrong, as the table above lists them.

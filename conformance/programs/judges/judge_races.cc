@@ -72,8 +72,8 @@ MaybeFinding JudgeReadBeforeTracking(const Baseline& baseline, const RacingChang
   // The place kReadsBeforeTracks merges this finding with that of a delayed cmap_track_add.
   return ProgramFinding{baseline.signal_ns >= 0 ? FindingKind::kStopped : FindingKind::kWrongAnswer,
                         "the program reads the map before it calls cmap_track_add, so it misses a "
-                        "change between the two calls, and never sees that " +
-                            key + " is " + FormatValue(*moment.change().value),
+                        "change between the two calls, and never sees the new value of " +
+                            key + " (" + FormatValue(*moment.change().value) + ")",
                         kReadsBeforeTracks};
 }
 
@@ -102,15 +102,16 @@ MaybeFinding JudgeChangeBetweenReads(const Baseline& baseline, const RacingChang
                                      const ProgramOutcome& run) {
   const LineCounts output = baseline.OutputLines(run);
   const std::string when = moment.calls == BetweenCalls::kLength
-                               ? " between the cmap_get for its length and the one for its value"
+                               ? " between the cmap_get calls that read its length and its value"
                            : moment.calls == BetweenCalls::kListed
                                ? " after cmap_iter_next has listed it"
-                               : " between two calls of cmap_get";
+                               : " between two cmap_get calls";
+  const auto condition = [&] { return "if " + TextOfRacingChange(moment) + when + ", "; };
   const auto lacking = MissingLines(LinesInBoth(baseline.lines, moment.from_start), output);
   if (!lacking.empty()) {
-    return WrongAnswer("the program reports no error, but " + TextOfOmission(baseline, lacking) +
-                           " if " + TextOfRacingChange(moment) + when,
-                       "between");
+    return WrongAnswer(
+        condition() + "the program reports no error, but " + TextOfOmission(baseline, lacking),
+        "between");
   }
   if (moment.change().op == Op::kDelete) return {};
   const auto before = MissingLines(baseline.lines, moment.from_start);
@@ -122,9 +123,8 @@ MaybeFinding JudgeChangeBetweenReads(const Baseline& baseline, const RacingChang
         now + moment.old_text.substr(std::min(now.size(), moment.old_text.size()));
     for (const std::string& line : odd) {
       if (line.find(mixed) == line.npos) continue;
-      return WrongAnswer("the program prints " + QuotedLine(line) + " if " +
-                             TextOfRacingChange(moment) + when +
-                             ": the end of the old value is still in its buffer",
+      return WrongAnswer(condition() + "the program prints " + QuotedLine(line) +
+                             ", because the end of the old value is still in its buffer",
                          "between", line);
     }
     return {};
@@ -133,21 +133,21 @@ MaybeFinding JudgeChangeBetweenReads(const Baseline& baseline, const RacingChang
   for (const std::string& line : odd) {
     const auto pads = [&](const std::string& right) { return IsPadded(line, right, tail); };
     if (line.find(now) == line.npos || std::ranges::none_of(after, pads)) continue;
-    return WrongAnswer("the program prints bytes beyond the end of the value if " +
-                           TextOfRacingChange(moment) + when +
-                           "; use the length that is returned with the value",
+    return WrongAnswer(condition() +
+                           "the program prints bytes beyond the end of the value; use the length "
+                           "that is returned with the value",
                        "between");
   }
   if (before.empty() || after.empty() || HasAnyOfLines(output, before) ||
       HasAnyOfLines(output, after))
     return {};
   return WrongAnswer(
-      (odd.empty()
-           ? "the program reports no error, but prints neither the old nor the new value of " +
-                 *moment.change().key
-           : "the program prints " + QuotedLine(odd.front()) +
-                 ", which matches neither the old nor the new value") +
-          ", if " + TextOfRacingChange(moment) + when,
+      condition() +
+          (odd.empty()
+               ? "the program reports no error, but prints neither the old nor the new value of " +
+                     *moment.change().key
+               : "the program prints " + QuotedLine(odd.front()) +
+                     ", which matches neither the old nor the new value"),
       "between", odd.empty() ? "" : odd.front());
 }
 
@@ -236,14 +236,16 @@ std::string WhyValueIsLost(const ProgramOutcome& run, const Step& change) {
   if (run.history().CountCallbacks(key, at_ns, at_ns + kSecond) == 0) {
     const bool is_between =
         std::ranges::any_of(calls, reads_before) && std::ranges::any_of(calls, tracks_after);
-    return is_between ? " between its read of the key and cmap_track_add; track first, then read"
+    return is_between ? " after it is read but before cmap_track_add is called; add the tracker "
+                        "before reading the key"
                       : "";
   }
   const auto is_overtaken = [&](const Call& call) {
     return reads_before(call) && run.history().CountCallbacks(key, at_ns, call.end_ns) > 0;
   };
   return std::ranges::any_of(calls, is_overtaken)
-             ? " while it is being read; do not overwrite a callback's value with an older one"
+             ? " while it is being read; do not overwrite the value from the callback with the "
+               "older value from the read"
              : "";
 }
 
@@ -314,8 +316,8 @@ MaybeFinding JudgeInterrupted(const Baseline& baseline, const Trial& trial,
       FindingKind::kStopped,
       "the program " + HowItEnds(baseline.plan, run) + " when " + signal + " interrupts " +
           (injected.in_library ? "cmap_dispatch" : std::string(LibcCallName(fault.call))) +
-          ", although it handles " + signal +
-          " and survives it elsewhere; retry the call after EINTR",
+          ", although it has a handler for " + signal +
+          " and survives the signal at other times; retry the call after EINTR",
       "interrupted"};
 }
 

@@ -78,7 +78,7 @@ class ResponseJudge {
     const auto kind = away ? FindingKind::kNoRecovery : FindingKind::kStopped;
     std::string detail =
         "keeps running, but " + TextOfOmission(baseline_, lacking) + " after a change";
-    if (!response.key.empty()) detail += " of " + response.key;
+    if (!response.key.empty()) detail += " to " + response.key;
     if (omission.text.empty()) return ProgramFinding{kind, "the program " + detail};
     return ProgramFinding{kind, omission.text + ". It " + detail, omission.place};
   }

@@ -239,9 +239,9 @@ bool MayNeedPreemption(const Trial& trial, const ProgramOutcome& run) {
 std::string_view ProgramJudge::WhyNotJudged(const Trial& trial, const ProgramOutcome& run,
                                             ProgramRunner& runner) {
   if (MayNeedPreemption(trial, run)) {
-    return "not judged: when a new thread runs first, the program spins without making a call. It "
-           "may be waiting for another thread, which cmapsim cannot switch to; add a call such as "
-           "sched_yield to the loop";
+    return "not judged: when a new thread is scheduled before its creator, the program spins, "
+           "possibly waiting for another thread. cmapsim can switch threads only at calls that it "
+           "intercepts; add a call such as sched_yield to the loop";
   }
   // A trial that deletes and sets a key many times is judged even if the trace is full, because the
   // rounds that fit into the trace show what piles up.
@@ -253,8 +253,8 @@ std::string_view ProgramJudge::WhyNotJudged(const Trial& trial, const ProgramOut
     waiting.ending = RunEnding::Parse("until");
     if (!Find(trial, waiting, runner)) return {};
   }
-  return "not judged: in some runs the program makes so many calls that the trace is full; set a "
-         "shorter `horizon` in the plan";
+  return "not judged: in some runs the program makes so many calls that the trace reaches its size "
+         "limit; set a shorter `horizon` in the plan";
 }
 
 MaybeFinding ProgramJudge::Find(const Trial& trial, const ProgramOutcome& run,

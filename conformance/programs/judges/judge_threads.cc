@@ -54,7 +54,7 @@ std::optional<std::string> SharedHandleIn(const Baseline& baseline, const Trial&
         (GotValueOfOtherCall(call, *before, run) || GotValueOfOtherCall(*before, call, run) ||
          HasFalseReply(*before, baseline, trial, run) ||
          HasFalseReply(call, baseline, trial, run))) {
-      return TextOfCall(call) + " starts during " + TextOfCall(*before);
+      return TextOfCall(call) + " starts while " + TextOfCall(*before) + " is in progress";
     }
     if (before == nullptr || before->end_line < call.end_line) before = &call;
   }

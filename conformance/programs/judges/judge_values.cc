@@ -128,8 +128,8 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
   const auto found = [&](const std::string& line, const std::string& what) {
     const std::string call = calls.empty() ? "a request" : FunctionOf(failed->op);
     return ProgramFinding{.kind = FindingKind::kWrongAnswer,
-                          .detail = call + " fails; the program reports no error, but shows " +
-                                    QuotedLine(line) + what,
+                          .detail = "after " + call + " fails, the program outputs " +
+                                    QuotedLine(line) + " instead of reporting an error; " + what,
                           .place = kValueNotRead,
                           .library = LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer),
                           .shown = line};
@@ -142,15 +142,15 @@ MaybeFinding JudgeFailedRead(const Baseline& baseline, const Trial& trial,
     if (usual.contains(line) || baseline.OutputLines(*unchanged).contains(line)) continue;
     if (StatesValue(baseline.words, line, usual) && !baseline.SaysMore(*without) &&
         baseline.OutputLines(*without).contains(line)) {
-      return found(line, ", as if the key did not exist");
+      return found(line, "it treats the failure as a missing key");
     }
-    if (InventsValue(line, baseline, run)) return found(line, ", a value that no key has");
+    if (InventsValue(line, baseline, run)) return found(line, "no key has that value");
   }
   if (meaning.service_gone || calls.empty() || !ReadsAtUsualTimes(baseline.run, run)) return {};
   for (const std::string& line : added) {
     if (usual.contains(line) && of_map(line) &&
         CountOf(baseline.OutputLines(*unchanged), line) > 1) {
-      return found(line, " again, although that value is out of date");
+      return found(line, "that value is out of date");
     }
   }
   return {};
@@ -180,7 +180,7 @@ MaybeFinding JudgeCountedTwice(const Baseline& baseline, const Trial& trial,
     if (more <= 0 || (more > duplicates && !is_sum)) continue;
     return ProgramFinding{
         .kind = FindingKind::kWrongAnswer,
-        .detail = "the program adds a duplicate tracker, and counts changes twice: it shows " +
+        .detail = "the program adds a duplicate tracker, and counts changes twice: it outputs " +
                   QuotedLine(most.second) + " instead of " + QuotedLine(right->second.second),
         .place = "repeated",
         .library = LibraryFault(baseline, trial, run, FindingKind::kWrongAnswer),

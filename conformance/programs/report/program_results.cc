@@ -71,7 +71,7 @@ std::string JunitFailureOf(const ProgramCause& finding) {
   const std::pair<const char*, std::string> facts[] = {
       {"call", finding.site.function},
       {"injected in", finding.texts.injected_in},
-      {"wrong in", finding.texts.wrong_in},
+      {"misbehaves in", finding.texts.wrong_in},
       {"note", finding.needs_unsent_reply ? kUnsentReply : ""},
       {"directory", finding.path},
       {"again", finding.texts.again}};
@@ -155,8 +155,9 @@ Outcome OutcomeOf(const RecordedSearch& search, bool with_problem) {
                          : Count(fresh, "finding");
   if (const int64_t others = CountIn(search.counts, "not_in_sample"); others > 0) {
     const int64_t faults = CountIn(search.counts, "faults");
-    line += fmt::format(" in a sample: {} of {} faults; --every-point injects them all", faults,
-                        faults + others);
+    line +=
+        fmt::format(" in a sample: {} of {} faults were tried; use --every-point to try them all",
+                    faults, faults + others);
   }
   const std::string why_not = WhyNotComplete(search);
   if (!search.problem.empty()) {

@@ -43,7 +43,7 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
     prepared.told.push_back(
         *program +
         " is statically linked, written in Go, or built with ThreadSanitizer or MemorySanitizer, "
-        "so its C library calls get no host.* faults and do not appear in traces");
+        "so cmapsim cannot trace its C library calls or inject host.* faults into them");
   }
   prepared.has_sanitizer = kind.seeks_leaks || kind.is_uncounted;
   spec.entry = ExecEntry{*program, options.program, /*own_input=*/!options.plan_file.empty()};

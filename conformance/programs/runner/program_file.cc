@@ -64,7 +64,7 @@ ErrorOr<bool> CheckElf(std::string_view head, const Elf64_Ehdr& elf) {
                  ", but cmapsim supports only x86-64; rebuild it for x86-64");
   }
   if (elf.e_type != ET_EXEC && elf.e_type != ET_DYN) {
-    return Error("is not a program: expected an executable file");
+    return Error("is an ELF file, but not an executable");
   }
   return !IsStatic(head, elf);
 }
@@ -117,7 +117,7 @@ ErrorOr<void> CheckStarted(const std::string& program, const IsolatedEnd& end) {
 ErrorOr<std::string> FindExecutable(const std::string& name) {
   if (name.find('/') != std::string::npos) {
     if (IsFile(name, X_OK)) return name;
-    return Error(name + " is not a program: expected an executable file");
+    return Error(name + " is not an executable file");
   }
   if (auto path = FindInPath(name, ":/usr/sbin:/usr/local/sbin:/sbin")) return *path;
   return Error("cannot find the program " + name + " in PATH; give its path, or install it");

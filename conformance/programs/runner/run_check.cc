@@ -15,7 +15,8 @@ namespace {
 
 // A check that hangs must not hang the search.
 constexpr int kCheckSeconds = 60;
-constexpr char kNoMemoryForCheck[] = "out of memory for the input files of --check";
+constexpr char kNoMemoryForCheck[] =
+    "cannot allocate memory for the input files of the --check command";
 constexpr char kCheckHangs[] = "the --check command timed out after 60 s";
 // After the command has lost this many snapshots, such as by exec, each run gets a new world.
 constexpr int kMostSnapshots = 3;

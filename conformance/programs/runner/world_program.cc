@@ -505,8 +505,8 @@ int64_t WorldProgram::RunsFrom(SnapshotPoint place) const {
 
 std::string WorldProgram::WhySlow() const {
   if (jobs_->afresh) {
-    return "runs from a snapshot were affected by earlier runs, so the program was restarted for "
-           "each run, which is slower";
+    return "runs that started from the snapshot were affected by earlier runs, so the program was "
+           "restarted for each run, which is slower";
   }
   const auto is_unused = [this](SnapshotPoint place) {
     const StartPoint& start = start_points_[static_cast<size_t>(place)];
@@ -518,9 +518,8 @@ std::string WorldProgram::WhySlow() const {
         start_points_[static_cast<size_t>(SnapshotPoint::kMain)].obstacle;
     // PrepareWorld has already told the user that cmapsim cannot interpose in such a program.
     if (obstacle == SnapshotObstacle::kNeverThere) return {};
-    return "cannot use a snapshot at main, so the program was restarted for each run, which is "
-           "slower: " +
-           TextOfObstacle(obstacle, snapshot_);
+    return "cannot use a snapshot at main, because " + TextOfObstacle(obstacle, snapshot_) +
+           "; the program was restarted for each run, which is slower";
   }
   // Make no note if the program never calls libcmap itself, as is normal for a script.
   const SnapshotObstacle obstacle = start_points_.back().obstacle;
@@ -528,8 +527,8 @@ std::string WorldProgram::WhySlow() const {
       snapshot_ == kFirstCmapCall &&
       (jobs_->is_script || !script_point_.empty() || obstacle == SnapshotObstacle::kNeverThere);
   if (!is_unused(SnapshotPoint::kFunction) || never_calls) return {};
-  return "cannot use a snapshot at " + snapshot_ +
-         ", so all runs started at main: " + TextOfObstacle(obstacle, snapshot_);
+  return "cannot use a snapshot at " + snapshot_ + ", because " +
+         TextOfObstacle(obstacle, snapshot_) + "; all runs started at main instead";
 }
 
 }  // namespace programs

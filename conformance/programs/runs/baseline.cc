@@ -137,9 +137,9 @@ std::string DifferenceOfRuns(const Plan& plan, const ProgramOutcome& one,
            HowItEnds(plan, other);
   const std::string output =
       FirstDifference(OutputAndFilesOf(one), OutputAndFilesOf(other), ignored);
-  if (!output.empty()) return "two runs printed " + output;
+  if (!output.empty()) return "one run printed " + output;
   const std::string errors = FirstDifference(one.errors, other.errors, ignored);
-  if (!errors.empty()) return "two runs printed " + errors + " on standard error";
+  if (!errors.empty()) return "on standard error, one run printed " + errors;
   return {};
 }
 
@@ -444,7 +444,8 @@ class BaselineMaker {
     if (learned.empty() || learned_) return true;
     learned_ = true;
     baseline.told.push_back(
-        "numbers that depend on the time or on reply delays are not compared, as in \"" +
+        "numbers that depend on the time or on reply delays are not compared, for example in the "
+        "line \"" +
         learned.front() + "\"");
     return true;
   }
@@ -463,7 +464,7 @@ class BaselineMaker {
     }
     for (const std::string& line : lines) baseline.lines.erase(line);
     if (lines.empty()) return;
-    baseline.told.push_back("lines that depend on " + why + " are not compared, such as \"" +
+    baseline.told.push_back("lines that depend on " + why + " are not compared, for example \"" +
                             lines.front() + "\"");
   }
 
@@ -517,8 +518,8 @@ class BaselineMaker {
       baseline.told.push_back("the server's responses are not judged: " + AdviceForServers());
     } else if (baseline.change_ns >= 0 && baseline.responses.empty()) {
       baseline.told.emplace_back(
-          "cannot check whether the program keeps reacting to changes: when a key changes, it does "
-          "not print, log, write a file or set a key");
+          "cannot check whether the program keeps reacting to changes, because it has no visible "
+          "reaction to them: it does not print, log, write a file or set a key");
     }
     return true;
   }

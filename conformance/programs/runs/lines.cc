@@ -164,7 +164,7 @@ std::string FirstDifference(std::string_view a, std::string_view b, const Ignore
   for (size_t i = 0; i < std::max(of_a.size(), of_b.size()); ++i) {
     const std::string first = i < of_a.size() ? '"' + of_a[i] + '"' : "nothing";
     const std::string second = i < of_b.size() ? '"' + of_b[i] + '"' : "nothing";
-    if (first != second) return std::string(first).append(" and ").append(second);
+    if (first != second) return std::string(first).append(" where another printed ").append(second);
   }
   return {};
 }

@@ -20,7 +20,7 @@ namespace {
 std::string LastLine(const ProgramOutcome& run) {
   for (const std::string& text : {run.errors, run.output}) {
     const auto lines = SplitLines(Trimmed(text, " \t\r\n"));
-    if (!lines.empty()) return ": " + lines.back();
+    if (!lines.empty()) return " after printing \"" + lines.back() + "\"";
   }
   return {};
 }
@@ -93,7 +93,8 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
            " does not return; `cmapsim run --trace=FILE` shows what it waits for";
   }
   if (IsListed(run.ending.status, exits)) return {};
-  std::string fails = "the program fails even without faults: " + run.ending.text + LastLine(run);
+  std::string fails =
+      "the program fails even without faults: it " + HowItEnds({}, run) + LastLine(run);
   if (!run.lacking_call.empty()) {
     fails += "; the sandbox does not support the system call " + run.lacking_call +
              ", which returned ENOSYS";
@@ -160,7 +161,7 @@ std::string WhyUnused(const ProgramOutcome& run) {
   if (!run.refused.empty()) return NoteOnRefusedService(run);
   if (run.listens) return "the program never calls libcmap: " + AdviceForServers();
   return "the program never calls libcmap, so no CMAP fault can affect it; check its arguments and "
-         "the --plan and, if it is a daemon, keep it in the foreground" +
+         "the --plan. If it is a daemon, run it in the foreground" +
          AdviceOnSystemd(run);
 }
 
@@ -171,7 +172,7 @@ std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
     notes.push_back(
         "LeakSanitizer reports " + Count(run.leaks.size(), "leak") + " even without faults" +
         (place.empty() ? "" : ", the first in " + place) +
-        "; only additional leaks are findings. Use `cmapsim run` to see the full report");
+        "; only additional leaks count as findings. Use `cmapsim run` to see the full report");
   }
   if (!run.refused.empty()) {
     notes.push_back(NoteOnRefusedService(run));

@@ -18,7 +18,7 @@ TEST(AdviceOnSystemd, IsAddedToTheOtherAdvice) {
     EXPECT_EQ(advice.find("keys") != advice.npos, has_keys) << advice;
   };
   expect(WhyUnused(run), "check its arguments", false);
-  expect(WhyUnfit(run, {0}), "exit 2 without a message; it may need arguments", false);
+  expect(WhyUnfit(run, {0}), "exits with status 2 without a message; it may need arguments", false);
   run.errors = "stdin is not a tty\n";
   expect(WhyUnfit(run, {0}), "it needs a terminal", false);
   run.errors = "usage: check NODE\n";

@@ -113,13 +113,13 @@ MaybeFinding JudgeBurst(const Baseline& baseline, const Trial& trial,
     lacking.push_back(line);
   }
   if (lacking.empty()) return {};
-  return ProgramFinding{FindingKind::kStopped,
-                        "the program " + TextOfOmission(baseline, lacking) + " within " +
-                            FormatDuration((times->cut_ns - times->second_ns) / kSecond * kSecond) +
-                            " if " + *first.key + " changes twice within " +
-                            FormatDuration(gap_ns) +
-                            ": it misses a change that arrives while it handles the previous one",
-                        kLostWakeUp};
+  return ProgramFinding{
+      FindingKind::kStopped,
+      "if " + *first.key + " changes twice within " + FormatDuration(gap_ns) +
+          ", the program misses the second change while it is handling the first, and " +
+          TextOfOmission(baseline, lacking) + " within " +
+          FormatDuration((times->cut_ns - times->second_ns) / kSecond * kSecond),
+      kLostWakeUp};
 }
 
 }  // namespace programs

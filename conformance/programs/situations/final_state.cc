@@ -219,9 +219,9 @@ MaybeFinding JudgeFinalState(const Baseline& baseline, const Trial& trial,
                            const auto& begun) -> MaybeFinding {
     if (before.empty() || before != begun || then.empty() || then == now) return {};
     const auto [a, b] = std::ranges::mismatch(now, then);
-    return WrongAnswer("the program's files or keys contain " +
-                           (a == now.end() ? "nothing" : QuotedLine(*a)) + " after changes to " +
-                           key + ", but those of a newly started instance contain " +
+    return WrongAnswer("after changes to " + key + ", the program's files or keys contain " +
+                           (a == now.end() ? "nothing" : QuotedLine(*a)) +
+                           " where a newly started instance writes " +
                            (b == then.end() ? "nothing" : QuotedLine(*b)),
                        kOtherState);
   };

@@ -157,12 +157,12 @@ MaybeFinding JudgeNewKeys(const Baseline& baseline, const Trial& trial, const Pr
   };
   const bool lacks_add =
       run.history().Tracks(*first.key) && std::ranges::none_of(run.history().calls, hears_of_new);
-  return ProgramFinding{FindingKind::kStopped,
-                        "the program " + TextOfOmission(baseline, owed) + " when the key " +
-                            *first.key +
-                            " is added, although it does if the key exists at the start" +
-                            (lacks_add ? ": it tracks without CMAP_TRACK_ADD" : ""),
-                        "new key"};
+  return ProgramFinding{
+      FindingKind::kStopped,
+      "the program ignores the key " + *first.key + " if it is added after startup, and " +
+          TextOfOmission(baseline, owed) +
+          (lacks_add ? ", because it calls cmap_track_add without CMAP_TRACK_ADD" : ""),
+      "new key"};
 }
 
 }  // namespace programs

@@ -181,7 +181,7 @@ MaybeFinding JudgeSlowCallback(const Baseline& baseline, const Trial& trial,
   auto finding = JudgeProgram(baseline, trial, run);
   if (!finding) finding = JudgeCallback(baseline, trial, run);
   if (!finding && SpinsInCallback(run, TimeOf(change)))
-    return ProgramFinding{FindingKind::kSpins, "the program makes calls in an endless loop" + when};
+    return ProgramFinding{FindingKind::kSpins, "the program gets stuck in a busy loop" + when};
   // A traceback does not count if the run ends as usual, because the script may only have logged an
   // exception that it has handled.
   if (finding || run.ending == baseline.run.ending) return finding;

@@ -87,7 +87,7 @@ MaybeFinding JudgePiledUpHandles(const ProgramOutcome& run) {
     const std::string what = lists ? "iterators" : "trackers";
     return ProgramFinding{.kind = FindingKind::kLeftOpen,
                           .detail = "the program leaks " + what + " in corosync: it repeats " +
-                                    TextOfCall(call) + " without " +
+                                    TextOfCall(call) + " without calling " +
                                     FunctionOf(lists ? Op::kIterFinalize : Op::kTrackDelete),
                           .place = what,
                           .line = line};

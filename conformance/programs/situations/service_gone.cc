@@ -313,8 +313,8 @@ class GoneJudge {
     if (lines.empty()) return {};
     const auto found = [&key](const std::string& what, const std::string& line) {
       return WrongAnswer("corosync stays down, but the program still acts as the leader: it " +
-                             what + QuotedLine(line) +
-                             ", which is valid only while it holds the key " + key,
+                             what + QuotedLine(line) + ", although it may no longer hold the key " +
+                             key,
                          "leader", line);
     };
     const LineCounts before = LinesDoneWithPlan(CutAt(plan_, noticed_ns_));
@@ -333,7 +333,7 @@ class GoneJudge {
       has_file = has_file || is_mark;
       if (kept.contains(line) &&
           (tells_lead(line) || !CountLines(quiet_.files, ignored).contains(line))) {
-        return found("keeps ", line);
+        return found("does not remove ", line);
       }
     }
     const auto goes_on = [this](const std::string& line) {

@@ -114,7 +114,8 @@ MaybeFinding JudgeLostSignal(const Baseline& baseline, const Trial& trial,
                              const ProgramOutcome& run, ProgramRunner& runner) {
   const int signal = LostSignal(trial);
   const std::string when = "if " + SignalName(signal) +
-                           " arrives after the program checks its flag but before it waits, it ";
+                           " arrives after the program checks its signal flag but before it starts "
+                           "waiting, the program ";
   const std::string advice = "; use ppoll, signalfd, a self-pipe or a timeout";
   if (!IsListed(signal, baseline.survived)) {
     const bool paused = trial.faults.front().kind == FaultKind::kHostDelay;
@@ -161,8 +162,9 @@ MaybeFinding JudgeCutWait(const Baseline& baseline, const Trial& trial, const Pr
   if (!whole || whole->ending != run.ending) return {};
   const std::string signal = SignalName(fault.number);
   const std::string why = fmt::format(
-      " when {} interrupts {}, as if the full {} had passed; wait for the remaining time", signal,
-      LibcCallName(cut->call), FormatDuration(cut->timeout_ns));
+      " when {} interrupts {}, as if the full timeout of {} had expired; resume the wait for the "
+      "remaining time",
+      signal, LibcCallName(cut->call), FormatDuration(cut->timeout_ns));
   if (early && !ActsTooEarly(baseline, *cut, *whole)) {
     return WrongAnswer("the program continues" + why, "cut wait");
   }

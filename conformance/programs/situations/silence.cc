@@ -82,7 +82,7 @@ MaybeFinding JudgeSilence(const Baseline& baseline, const Trial& trial, const Pr
   for (const Step& step : baseline.plan.steps) {
     if (IsChange(step) && step.key) key = *step.key;
   }
-  return WrongAnswer("the change of " + key + " is reverted immediately, but after " + until +
+  return WrongAnswer("a change to " + key + " is reverted immediately, but after " + until +
                          " the program stops waiting and continues as if the change were in effect",
                      "silence");
 }

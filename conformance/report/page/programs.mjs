@@ -14,7 +14,7 @@ export function programHeadline(searches) {
   const findings = broken.reduce((sum, search) => sum + freshOf(search).length, 0);
   if (findings > 0) return {tone: 'bad', text: `${countOf(findings, 'finding')} in ${names(broken)}`};
   const open = searches.filter((search) => search.summary.status !== 0);
-  if (open.length > 0) return {tone: 'unsure', text: `The search of ${names(open)} is not complete`};
+  if (open.length > 0) return {tone: 'unsure', text: `The search for defects in ${names(open)} is not complete`};
   return {tone: 'good', text: `No finding in ${names(searches)}`};
 }
 
@@ -22,7 +22,7 @@ function whereAndWhen(finding) {
   return [
     finding.call && `in ${finding.call}`,
     (finding.injected_in || finding.from) && `called from ${finding.injected_in || finding.from}`,
-    finding.wrong_in && `goes wrong in ${finding.wrong_in}`,
+    finding.wrong_in && `misbehaves in ${finding.wrong_in}`,
     `with ${Object.keys(finding.faults).slice(0, 3).join(', ')}${Object.keys(finding.faults).length > 3 ? ' and others' : ''}`,
     countOf(finding.runs, 'run'),
   ].filter(Boolean).join(' · ');

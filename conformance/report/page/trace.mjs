@@ -113,8 +113,8 @@ function sentenceOf(event) {
   switch (event.kind) {
     case 'call': return `${event.who} calls ${event.label}${rest}`;
     case 'return':
-    case 'error': return `${event.call ?? 'the call'} of ${event.who} returns ${event.label}${rest}`;
-    case 'callback': return `a callback of ${event.who} runs${rest}`;
+    case 'error': return `${event.call ?? 'the call'} returns ${event.label} to ${event.who}${rest}`;
+    case 'callback': return `${event.who} runs a callback${rest}`;
     case 'signal': return event.label === 'signal' ? `a signal arrives${rest}` : `${event.label}${rest}`;
     case 'fault': return `a fault is injected: ${event.label}${rest}`;
     case 'ending': return `the run ends: ${event.label}${rest}`;

@@ -38,7 +38,7 @@ test('client, service and each peer have a column', () => {
   assert.deepEqual(events.map(({from, to}) => [from, to]), [[0, 1], [1, 0], [2, 1], [1, 1], [3, 3], [0, 0]]);
   assert.equal(events[2].rest, 'k = uint8:1, CS_OK');
   assert.equal(events[3].words, 'the service: kill, CS_OK');
-  assert.equal(events[1].words, 'initialize of the client returns CS_OK: handle=h1');
+  assert.equal(events[1].words, 'initialize returns CS_OK to the client: handle=h1');
 });
 
 test('faults, signals, errors and callbacks are told apart', () => {

@@ -20,8 +20,8 @@ inline namespace report {
 inline constexpr std::string_view kNoteOnBlockingDispatch =
     "Unlike corosync, this library skips the events of deleted trackers in CS_DISPATCH_ONE, and "
     "then blocks although poll reported the descriptor as ready. This violates cmap_fd_get(3), but "
-    "is accepted because returning would violate cmap_dispatch(3). An event loop must use "
-    "CS_DISPATCH_ONE_NONBLOCKING.";
+    "cmapsim accepts it, because returning without a callback would violate cmap_dispatch(3). An "
+    "event loop must use CS_DISPATCH_ONE_NONBLOCKING.";
 
 enum class Harm : uint8_t { kCrash, kHang, kLostEvent, kOther };  // the worst first
 

@@ -99,8 +99,9 @@ void CheckFindings::AnnounceRemainingFindings(const std::vector<SearchJob>& jobs
     }
   }
   if (unannounced_ == 0) return;
-  check_.options.show("and " + Count(unannounced_, "more finding") +
-                      " for these clauses from other properties; the report lists them all");
+  check_.options.show(
+      "and " + Count(unannounced_, "more finding") +
+      " for the same clauses, found by other properties; the report lists them all");
 }
 
 void CheckFindings::AnnounceFlaky(const SearchJob& job, std::string_view clause,
@@ -110,7 +111,7 @@ void CheckFindings::AnnounceFlaky(const SearchJob& job, std::string_view clause,
     return;
   ReportIfUnwritten(WriteBeside(flaky, ".trace", failing.trace));
   check_.options.say("flaky: " + check_.info.name + ": " + flaky.id + ", found by " +
-                     flaky.property + "; " + std::string(kNotTheTargets) + ": " + flaky.path);
+                     flaky.property + "; " + std::string(kNotTheTargets) + "; plan: " + flaky.path);
   examples_.insert_or_assign({job.property, clause}, std::move(flaky));
 }
 

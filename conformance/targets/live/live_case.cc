@@ -105,7 +105,10 @@ ErrorOr<void> LiveCase::Run(const Plan& plan, uint32_t repeat) {
     // knet only marks the case as unprepared.
     is_unprepared_ = !UsesKnet(plan);
     daemon_.UseKnet(true);
-    return is_unprepared_ ? Error("in a configuration without knet: " + started.error()) : started;
+    return is_unprepared_
+               ? Error("corosync does not start with a configuration that does not use knet: " +
+                       started.error())
+               : started;
   }
   if (auto prepared = PrepareKeys(plan); !prepared) return prepared;
   if (auto given = PassFaultsToShim(plan); !given) return given;

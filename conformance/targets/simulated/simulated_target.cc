@@ -72,7 +72,7 @@ ErrorOr<std::unique_ptr<SimulatedTarget>> SimulatedTarget::Open(const TargetSpec
 }
 
 ErrorOr<std::string_view> SimulatedTarget::Run(const Plan& plan, TraceLevel level) {
-  if (reads_vdso_) return RunInWorld(plan, level, "the clock of the vDSO", /*is_bypass=*/true);
+  if (reads_vdso_) return RunInWorld(plan, level, "the vDSO clock", /*is_bypass=*/true);
   ran_in_world_ = false;
   auto trace = WorkerTarget::Run(plan, level);
   for (const std::string& name : SplitWords(called_imports())) {
@@ -110,7 +110,7 @@ ErrorOr<std::string_view> SimulatedTarget::RunInWorld(const Plan& plan, TraceLev
     if (const auto works = in_worlds_->TryConnection(); !works) {
       return Error("cmapsim cannot run this library, which needs " + lacking +
                    ": even without a fault, " + works.error() +
-                   "; check it with --service=corosync --real-time");
+                   "; check the library with --service=corosync --real-time");
     }
   }
   ran_in_world_ = true;

@@ -161,7 +161,7 @@ Notes NotesOnIneffectiveDeletions(const Plan& plan, const PlanUse& use) {
       const auto next = keys.lower_bound(name);
       if (next != keys.end() && (name.ends_with('.') ? next->starts_with(name) : *next == name))
         continue;
-      notes.push_back(NoteOfNoEffect(name + " in `deleted` of " + DescribeStep(step) + ",",
+      notes.push_back(NoteOfNoEffect("deleting " + name + " in " + DescribeStep(step) + ",",
                                      "there is no such key"));
     }
   }
@@ -180,7 +180,7 @@ Notes NotesOnIneffectiveSwitches(const Schedule& schedule, std::string_view trac
   }
   Notes notes;
   if (schedule.one_in > 0 && !has_any)
-    notes.push_back(NoteOfNoEffect("`one_in` of `schedule`", "the run never switched threads"));
+    notes.push_back(NoteOfNoEffect("`schedule.one_in`", "the run never switched threads"));
   for (size_t i = 0; i < schedule.switches.size(); ++i) {
     const Switch& wanted = schedule.switches[i];
     // Accept a later call too, because a switch is postponed if another happens at the same call.
@@ -189,7 +189,7 @@ Notes NotesOnIneffectiveSwitches(const Schedule& schedule, std::string_view trac
       taken.erase(found);
       continue;
     }
-    notes.push_back(NoteOfNoEffect("switch " + std::to_string(i) + " of `schedule`",
+    notes.push_back(NoteOfNoEffect("thread switch " + std::to_string(i) + " in `schedule`",
                                    "task " + std::to_string(wanted.task) +
                                        " was not runnable at that call, or the run ended earlier"));
   }
@@ -202,14 +202,14 @@ Notes NotesOnWhatRealCorosyncIgnores(const Plan& plan) {
   const std::vector<FirstKey>& keys = plan.keys ? *plan.keys : plan.added_keys;
   if (plan.keys && (keys.empty() || std::ranges::count(keys, kIcmap, &FirstKey::map) > 0)) {
     notes.emplace_back(
-        "`keys` did not replace the initial keys: a real corosync keeps its own; use `added_keys`");
+        "`keys` cannot replace the initial keys of a real corosync; use `added_keys`");
   }
   for (const FirstKey& first : keys) {
     if (first.map != kIcmap) {
       notes.push_back("the statistic " + first.key +
                       " was not set: a real corosync computes its own statistics");
     } else if (first.read_only && !IsReadOnlyInCorosync(first, plan.corosync)) {
-      notes.push_back(NoteOfNoEffect("`read_only` of " + first.key,
+      notes.push_back(NoteOfNoEffect("`read_only` for " + first.key,
                                      "a real corosync decides which keys are read-only"));
     }
   }
@@ -217,9 +217,9 @@ Notes NotesOnWhatRealCorosyncIgnores(const Plan& plan) {
     if (step.name.empty()) continue;
     const bool is_member = step.op == Op::kMember;
     notes.push_back(
-        NoteOfNoEffect((is_member ? "`address` of " : "`name` of ") + DescribeStep(step) + ",",
+        NoteOfNoEffect((is_member ? "`address` in " : "`name` in ") + DescribeStep(step) + ",",
                        is_member ? "a real node gets its address from --config"
-                                 : "a real corosync sees the name of the real process"));
+                                 : "a real corosync uses the actual process name"));
   }
   return notes;
 }
@@ -227,8 +227,8 @@ Notes NotesOnWhatRealCorosyncIgnores(const Plan& plan) {
 Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
   Notes notes;
   if (plan.clock_jumps && use.service != PlanUse::kRealOfLibrary) {
-    notes.push_back(NoteOfNoEffect("`jumps` of `clock`",
-                                   "it applies only to library tests with a real service"));
+    notes.push_back(
+        NoteOfNoEffect("`clock.jumps`", "it applies only to library tests with a real service"));
   }
   const bool is_of_library = !std::ranges::all_of(plan.steps, &IsOtherStep);
   if (plan.watch_process && !is_of_library)

@@ -117,13 +117,14 @@ std::string PlanLineOfOwner(const Plan& plan) { return Sha256Hex(FormatPlan(plan
 void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   line.TakeProgram(options.program);
   line.OnlyFor(kSweepProgram | kFuzzProgram);
-  line.AddOption("--plan", takes::kInputFile, options.plan,
-                 "For programs: initial keys, steps of other clients, and faults for every run");
+  line.AddOption(
+      "--plan", takes::kInputFile, options.plan,
+      "For programs: the plan for every run, with initial keys, other clients' steps and faults");
   line.AddFlag("--unfair", options.unfair,
                "For programs: also inject faults that a correct kernel or service never causes");
   line.AddRepeatable("--env", "NAME=VALUE", options.variables,
-                     "For programs: set an environment variable; a bare NAME passes on its current "
-                     "value; repeatable");
+                     "For programs: set an environment variable; NAME without a value copies it "
+                     "from the current environment; repeatable");
   AddCorosyncOptions(line, options.corosync);
   line.AllowAlone("--corosync", kMachinesCorosync);
   AddWritableOption(line);
@@ -135,7 +136,7 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
                  "For programs: where to take the snapshot from which each run starts: main, "
                  "first-cmap-call, or a function of the program (default: first-cmap-call)");
   line.AddOption("--cpu-limit", "DURATION", options.cpu_limit,
-                 "For programs: maximum CPU time between two calls (default: 2s)");
+                 "For programs: maximum CPU time between two interposed calls (default: 2s)");
   line.AddOption("--memory-limit", "SIZE", options.memory_limit,
                  "For programs: maximum memory per process (default: 2GiB)");
   line.AddOption("--output-limit", "SIZE", options.output_limit,

@@ -52,8 +52,8 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
   }
   if (run.ending.limit == RunLimit::kCpuTime) {
     return "the program used more than " + FormatDuration(bounds.cpu_limit_ns) +
-           " of CPU time without making a call; --cpu-limit=DURATION changes the limit, and 0 "
-           "disables it";
+           " of CPU time without making an interposed call; --cpu-limit=DURATION changes the "
+           "limit, and 0 disables it";
   }
   return "the run took more than " + FormatDuration(bounds.real_limit_ns) +
          " of real time, which does not necessarily indicate a defect; --real-limit=DURATION "
@@ -73,10 +73,10 @@ std::string ExplainKindOfEnding(const RunResult& run, const RunBounds& bounds, b
                     : "the program is blocked, and nothing can wake it";
   }
   if (HasEnding(run, EndingKind::kStall))
-    return "the program kept waking up and waiting again until the plan's horizon";
+    return "the program kept waking up and waiting again until the plan's horizon expired";
   if (HasEnding(run, EndingKind::kLivelock)) {
     return "the program made more than " + std::to_string(bounds.call_limit) +
-           " calls without waiting; --call-limit=N changes the limit, and 0 disables it";
+           " interposed calls without waiting; --call-limit=N changes the limit, and 0 disables it";
   }
   if (HasEnding(run, EndingKind::kHang))
     return "the program is blocked in a call that cmapsim does not intercept";
@@ -88,20 +88,18 @@ std::string ExplainKindOfEnding(const RunResult& run, const RunBounds& bounds, b
 }  // namespace
 
 void AddBoundOptions(CommandLine& run, BoundOptions& options) {
-  run.AddOption(
-      "--until", "DURATION", options.until,
-      "End the run after this much virtual time, with status 0 (default: the plan's horizon or "
-      "30d, with status 1)");
+  run.AddOption("--until", "DURATION", options.until,
+                "End the run with status 0 after this much virtual time (default: end it with "
+                "status 1 at the plan's horizon, or after 30d)");
   run.AddOption("--call-limit", "N", options.call_limit,
-                "End the run as a livelock after this many calls without a wait; 0 for no limit "
-                "(default: 20000000)");
+                "End the run as a livelock if the program makes this many interposed calls without "
+                "waiting; 0 for no limit (default: 20000000)");
   run.AddOption("--cpu-limit", "DURATION", options.cpu_limit,
-                "End the run when the program uses this much CPU time without making a call; 0 for "
-                "no limit (default: 1m)");
-  run.AddOption(
-      "--real-limit", "DURATION", options.real_limit,
-      "End the run after this much real time, with status 2; 0 for no limit (default: 10m; with "
-      "--real-time no limit)");
+                "End the run when the program uses this much CPU time without making an interposed "
+                "call; 0 for no limit (default: 1m)");
+  run.AddOption("--real-limit", "DURATION", options.real_limit,
+                "End the run with status 2 after this much real time; 0 for no limit (default: "
+                "10m, or no limit with --real-time)");
   run.AddOption("--output-limit", "SIZE", options.output_limit,
                 "End the run when the program and its children have written more than this; 0 for "
                 "no limit (default: 1GiB)");
@@ -140,8 +138,8 @@ ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool 
 std::string ExplainEnding(const RunResult& run, const RunBounds& bounds, bool has_plan) {
   std::string why = ExplainKindOfEnding(run, bounds, has_plan);
   if (run.in_exit) {
-    why.insert(
-        0, why.empty() ? "in an exit handler or destructor" : "in an exit handler or destructor; ");
+    why.insert(0, std::string("this happened in an exit handler or destructor") +
+                      (why.empty() ? "" : "; "));
   }
   return why;
 }

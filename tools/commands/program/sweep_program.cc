@@ -154,18 +154,18 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
         common.findings + "/" + search->command.Name(report->baseline.run.trace) + ".clusters";
     const auto written = WriteDegradedRuns(directory, report->degraded);
     report->baseline.told.push_back(
-        "in degraded clusters, only crashes and tracebacks are findings; " +
+        "in degraded clusters, only crashes and tracebacks count as findings; " +
         (written ? "review the program's output in " + directory
                  : "the program's output could not be saved: " + written.error()));
   }
   const SweepCounts& counts = report->singles;
   std::string head;
-  if (sweep.faults) head += "only faults that match " + options.faults + "\n";
+  if (sweep.faults) head += "only faults that match " + options.faults + " were injected\n";
   if (sweep.shard.total > 1)
     head += fmt::format("shard {}/{}\n", sweep.shard.index + 1, sweep.shard.total);
   const bool is_sample = report->not_in_sample > 0;
-  head += FormatSweepCounts("one at a time", counts, is_sample);
-  if (options.pairs) head += FormatSweepCounts("two at a time", report->pairs, is_sample);
+  head += FormatSweepCounts("single faults", counts, is_sample);
+  if (options.pairs) head += FormatSweepCounts("fault pairs", report->pairs, is_sample);
   for (const std::string& one : counts.not_taken) head += "not injected: " + one + "\n";
   const std::string stopped = fmt::format("{} (after {} of {})", SearchLimits::WhyStopped(),
                                           counts.runs + report->pairs.runs,
@@ -179,7 +179,7 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   // With --transport, the user has selected the findings.
   if (problem.empty() && again->of_other_transport > 0 && options.transport == "both") {
     problem = "--again skipped " + Count(again->of_other_transport, "finding") +
-              " for the other transport; check each transport with --transport";
+              " found with the other transport; check each transport with --transport";
   }
   return ReportProgramFindings(
       common, *search,

@@ -81,8 +81,8 @@ ErrorOr<int> RunWrapper(TestProgram wrapper, Isolation& isolation) {
   unlink(path.c_str());
   if (!status || *status != 0 || has_tested) return status;
   return Error(wrapper.arguments.front() +
-               " exited with status 0 when it was restarted, but did not run a test program; use "
-               "--env=CMAPSIM_TESTS=1 to start it only once");
+               " exited with status 0 when cmapsim started it a second time, but did not run a "
+               "test program; use --env=CMAPSIM_TESTS=1 to start it only once");
 }
 
 }  // namespace

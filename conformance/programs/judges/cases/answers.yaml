@@ -41,7 +41,7 @@
   keeps: summary reached service.multicast.refuse=2
   unless:
     it reports the error: COMPLAINS
-- finds: wrong answer [shared handle] cmap_get of app.mode starts during cmap_get of app.limit
+- finds: wrong answer [shared handle] cmap_get of app.mode starts while cmap_get of app.limit is in progress
   given: |
     READER; switch at=5 task=1; both map app.limit uint32:3; map app.mode uint32:7
     > 8 get handle=h1 key=app.limit; > 9 get handle=h1 key=app.mode task=1
@@ -55,7 +55,7 @@
     - 0 < 8 CS_ERR_NOT_EXIST; > 9 get handle=h1 key=app.mode task=1
   keeps: < 8 CS_OK value=uint32:3; prints limit 3
 
-- finds: wrong answer [value without a read] "limit 0", as if the key did not exist
+- finds: wrong answer [value without a read] "limit 0" instead of reporting an error; it treats the failure as a missing key
   given: POLLER; 10s READ_FAILS
   breaks: prints limit 0
   keeps: prints limit unknown
@@ -63,11 +63,11 @@
     it reports the error: COMPLAINS
     corosync has lost the key: RESTART
     it also prints that without a change: control() prints limit 0
-- finds: wrong answer [value without a read] "limit 99", a value that no key has
+- finds: wrong answer [value without a read] "limit 99" instead of reporting an error; no key has that value
   given: POLLER; 10s READ_FAILS
   breaks: prints limit 99
   keeps: 10s READS_7; prints limit 7
-- finds: wrong answer [value without a read] "limit 3" again, although that value is out of date
+- finds: wrong answer [value without a read] "limit 3" instead of reporting an error; that value is out of date
   given: POLLER; 10s READ_FAILS
   breaks: prints limit 3
   keeps: prints limit 3 (stale)
@@ -96,7 +96,7 @@
     corosync has lost its map: RESTART
     it sets a later value: set key=app.mark value=uint8:2 -> CS_OK; map app.mark uint8:2
     another client sets the key meanwhile: LATE; usual step set by=peer key=app.mark value=uint8:2
-- finds: lost change [] the map still has app.mark
+- finds: lost change [] the map still contains app.mark
   given: REFUSED; both map totem.version uint32:2; usual delete key=app.mark -> CS_OK
   breaks: map app.mark uint8:1
   keeps: delete key=app.mark -> CS_OK

@@ -1,5 +1,5 @@
 # How a program responds to the changes of other clients.
-- finds: silently stopped [] keeps running, but does not print "limit 7" after a change of app.limit
+- finds: silently stopped [] keeps running, but does not print "limit 7" after a change to app.limit
   given: WATCHER; STARTS
   breaks: [REFUSED, REFUSED; 1h HEARS_7, 59m REFUSED]
   keeps: REFUSED; 1h FOLLOWS
@@ -46,7 +46,7 @@
   keeps: [1h HEARS_7_AGAIN, 1h READS_7; prints limit 7]
   unless:
     a delay can join the events of several changes: LATE
-- finds: wrong answer [repeated] it shows "2 changes" instead of "1 changes"
+- finds: wrong answer [repeated] it outputs "2 changes" instead of "1 changes"
   given: |
     WATCHER; STARTS; REFUSED; 1h FOLLOWS; HEARS_7_AGAIN
     both prints 1 changes; control(signal@2h) prints 0 changes
@@ -55,18 +55,18 @@
   unless:
     the number is no count of changes: control(signal@2h) prints 1 changes
     there is a further change: 90m DELETED
-- finds: wrong answer [dropped] an allocation fails while the program handles an event
+- finds: wrong answer [dropped] an allocation fails during event handling
   given: WATCHER; STARTS; 1h HEARS_7; NO_MEMORY
   breaks: note struck app:on_change
   keeps: note struck libc.so.6:printf app:on_change
   unless:
     it needs no memory: prints limit 7
     it reports the error: COMPLAINS
-- finds: wrong answer [] prints "limit 7" again when app.limit is deleted
+- finds: wrong answer [] when app.limit is deleted, the program prints the old value "limit 7" again
   given: WATCHER; STARTS; 1h FOLLOWS; 90m DELETED
   breaks: prints limit 7
   keeps: [prints limit 0, prints limit 7 is deleted]
-- finds: wrong answer [] prints "limit -7" again when app.limit is deleted
+- finds: wrong answer [] when app.limit is deleted, the program prints the old value "limit -7" again
   given: LASTING; 90m DELETED; both prints limit -7; usual 1h BECOMES_MINUS_7
   breaks: prints limit -7
   keeps: prints limit 0
@@ -103,7 +103,7 @@
   given: TEXT_READER; SHORTER; between again careful; early prints mode on
   breaks: prints mode onreful
   keeps: [prints mode on, prints mode was careful]
-- finds: wrong answer [between] prints bytes beyond the end of the value if app.mode gets shorter
+- finds: wrong answer [between] if app.mode gets shorter between the cmap_get calls that read its length and its value, the program prints bytes beyond the end of the value
   given: TEXT_READER; SHORTER; between length careful; early prints mode on
   breaks: [prints mode on\0\0, prints mode on eful]
   keeps: [prints mode on, prints mode careful]
@@ -113,7 +113,7 @@
     between length careful; early prints mode carefully
   breaks: [prints mode, ends exit 0]
   keeps: [prints mode carefully, ends exit 1]
-- finds: wrong answer [reads before it tracks] never sees that app.limit is uint32:7
+- finds: wrong answer [reads before it tracks] never sees the new value of app.limit (uint32:7)
   given: READER; LATE; 5s BECOMES_7; between tracked; 10s TRACKS; ends exit 0
   breaks: READS_3
   keeps: [10s READS_7, READS_3; 10s HEARS_7, 10s get key=app.limit -> CS_ERR_INVALID_PARAM]
@@ -139,11 +139,11 @@
   keeps: [1m BECOMES_7; HEARS_7, 2h BECOMES_7]
   unless:
     it reads other events: 2m ! 1 event=ADD key=app.mode new=uint8:1
-- finds: silently stopped [reads before it tracks] track first, then read
+- finds: silently stopped [reads before it tracks] add the tracker before reading the key
   given: RACE
   breaks: READS_3; 10s TRACKS
   keeps: TRACKS; 10s READS_7; prints limit 7
-- finds: silently stopped [reads before it tracks] do not overwrite a callback's value with an older one
+- finds: silently stopped [reads before it tracks] do not overwrite the value from the callback with the older value from the read
   given: RACE; TRACKS; > 9 get key=app.limit; 5s HEARS_7; 10s < 9 CS_OK value=uint32:3
   breaks: prints limit 3
   keeps: prints limit 7

@@ -1,9 +1,9 @@
 # What a daemon does beside the real corosync.
-- finds: livelock [] the trace is full
+- finds: livelock [] the trace reaches its size limit
   given: DAEMON; 1m KILL
   breaks: 1m ends limit trace
   keeps: STAYS
-- finds: livelock [busy] keeps making calls for 3s without waiting
+- finds: livelock [busy] runs in a busy loop for 3s
   given: DAEMON; STAYS; 1m KILL
   breaks: 10m | processes worked=3000000000
   keeps: 10m | processes worked=2999999999
@@ -49,7 +49,7 @@
   given: DAEMON; 1m step initialize by=peer
   breaks: 1m FAILS
   keeps: STAYS
-- finds: cannot recover [ends later] waits until corosync is back, reconnects, and then exits
+- finds: cannot recover [ends later] reconnects when corosync is back, but then exits
   given: DAEMON; 1m KILL; 2m JOINS; FAILS
   breaks: 70s ALIVE; START
   keeps: 61s ALIVE; START  # it may notice so short an outage only afterwards
@@ -101,7 +101,7 @@
   given: DAEMON; STAYS; 1m RESTART; 2m JOINS
   breaks: 2m 12x1s | corosync accepts connection=10{}
   keeps: 2m 11x1s | corosync accepts connection=10{}
-- finds: left open [descriptors] leaks 3 descriptors in 3 outages
+- finds: left open [descriptors] leaks 3 descriptors during 3 outages
   given: DAEMON; STAYS; 1m 3x1m RESTART; 4m JOINS; usual summary left fds=1
   breaks: summary left fds=4
   keeps: summary left fds=3

@@ -21,11 +21,11 @@
   keeps: both child_crashes SIGABRT
   unless:
     the child gives up: says out of memory
-- finds: crash [] double free of the pointer from a failed cmap_get_string
+- finds: crash [] double free, because a failed cmap_get_string
   given: READER; > 9 get_string key=app.mode; | service request=get; REFUSED; < 9 CS_ERR_NO_MEMORY
   breaks: says free() detected a double free; ends crash SIGABRT
   keeps: ends exit 1
-- finds: crash [] double free of the pointer from a failed cmap_get_string
+- finds: crash [] double free, because a failed cmap_get_string
   given: |
     READER; note struck libcmap.so.4:cmap_get_string app:main
     > 9 get_string handle=h1 key=app.mode; | service request=get
@@ -56,11 +56,11 @@
   given: READER; REFUSED; ends exit 2
   breaks: "says panic: runtime error: integer divide by zero; says main.main(); says \t/src/level.go:7"
   keeps: ['says cannot connect: error 2', 'says recovered from panic: runtime error: divide by zero']
-- finds: hang [] stops making calls
+- finds: hang [] without making any call that cmapsim intercepts
   given: READER; ends hang
   breaks: switch at=5 task=1
   keeps: switch task=1  # Linux would preempt the new thread
-- finds: livelock [] makes calls in an endless loop in libcmap.so.4:cmap_get, called from app:main
+- finds: livelock [] is stuck in a busy loop in libcmap.so.4:cmap_get, called from app:main
   given: READER; KILL; note ended libcmap.so.4:cmap_get app:main
   breaks: ends livelock
   keeps: 1h ends until
@@ -68,7 +68,7 @@
   given: READER; REFUSED
   breaks: ends limit output
   keeps: prints limit 3
-- finds: hang [] real time
+- finds: hang [] real-time limit
   given: READER; REFUSED
   breaks: ends limit real-time
   keeps: prints limit 3
@@ -154,7 +154,7 @@
   keeps: [REFUSED; summary left fds=1, NO_MEMORY]
   unless:
     it ends with an error: ends exit 1
-- finds: memory grows [] ends with 64 more allocated blocks
+- finds: memory grows [] ends with 64 more allocated memory blocks
   given: LASTING; 64x1m RESTART; usual note blocks 10
   breaks: note blocks 74
   keeps: note blocks 73
@@ -185,7 +185,7 @@
   given: LASTING; 64x1m RESTART; note crashed app:main
   breaks: ends crash SIGSEGV
   keeps: ends exit 1
-- finds: livelock [] makes calls in an endless loop
+- finds: livelock [] is stuck in a busy loop
   given: LASTING; 64x1m RESTART
   breaks: ends livelock calls
   keeps: ends exit 1

@@ -1,7 +1,7 @@
 # The judges in ../../situations. Most of them compare the run with control runs.
 
 # bursts.cc
-- finds: silently stopped [lost wake-up] "limit 9" within 5m if app.limit changes twice within 6s
+- finds: silently stopped [lost wake-up] if app.limit changes twice within 6s, the program misses the second change while it is handling the first, and does not print "limit 9" within 5m
   given: |
     WATCHED; 3714s BECOMES_8; 62m step set by=peer key=app.limit value=uint32:9
     control(set@1h,cut@67m) CUT_OFF; control(set@1h,set@3714s,set@62m,cut@67m) CUT_OFF
@@ -38,7 +38,7 @@
   keeps: usual 1m step set by=peer key=app.mode value=string:"off"  # a name may be too long
   unless:
     it shows the text: prints mode part 0; control(string:"part,signal@2h) prints mode part 0
-- finds: wrong answer [state] contain "limit=7" after changes to app.limit, but those of a newly started instance contain "limit=8"
+- finds: wrong answer [state] after changes to app.limit, the program's files or keys contain "limit=7" where a newly started instance writes "limit=8"
   given: |
     LASTING; 61m BECOMES_8; usual 1h BECOMES_7; file limit=7
     control(uint32:7,signal@2h) file limit=7; control(uint32:8,signal@2h) file limit=8
@@ -46,7 +46,7 @@
   keeps: [TRACKS; file limit=8, READS_3; file limit=7]
   unless:
     the file is a log: both file limit=3
-- finds: wrong answer [state] contain "app.mark uint8:1" after changes to app.limit
+- finds: wrong answer [state] after changes to app.limit, the program's files or keys contain "app.mark uint8:1"
   given: |
     WATCHED; 61m BECOMES_8; both 0 SETS_MARK; usual map app.mark uint8:1
     control(uint32:7,signal@2h) map app.mark uint8:1; control(uint32:8,signal@2h) map app.mark uint8:2
@@ -67,7 +67,7 @@
   keeps: 90m ends exit 1
 
 # new_keys.cc
-- finds: silently stopped [new key] does not print "2 nodes" when the key node.1.id is added
+- finds: silently stopped [new key] ignores the key node.1.id if it is added after startup, and does not print "2 nodes"
   given: NEW_NODE
   breaks: control(signal@2h,set@0,set@0) prints node 8
   keeps: control(signal@2h,set@0,set@0) prints ready  # it only logs changes
@@ -75,7 +75,7 @@
     it notices the key: 61m prints 2 nodes
     it rejects the key at its start: control(signal@2h,set@1h,set@0) COMPLAINS
     it ends with an error: 61m ends exit 1
-- finds: silently stopped [new key] it tracks without CMAP_TRACK_ADD
+- finds: silently stopped [new key] it calls cmap_track_add without CMAP_TRACK_ADD
   given: NEW_NODE; control(signal@2h,set@0,set@0) prints node 8
   breaks: both track_add key=node. track=10 -> CS_OK
   keeps:
@@ -109,7 +109,7 @@
     control(signal@2h,set@35m) file time=7200 limit=2; first_number_varies time=0 limit=3
   breaks: control(signal@130m,kill@30m) file time=7800 limit=3
   keeps: control(signal@130m,kill@30m) file time=7200 limit=3  # the time shows that the value is old
-- finds: wrong answer [leader] keeps producing "runs a job", which is valid only while it holds the key app.owner
+- finds: wrong answer [leader] keeps producing "runs a job", although it may no longer hold the key app.owner
   given: |
     LEADER; COMPLAINS; both prints runs a job; control(cut@35m) prints runs a job
     usual 3x0 prints runs a job; control(signal@2h) 4x0 prints runs a job
@@ -120,7 +120,7 @@
   unless:
     it also works beside a rival: control(set@0,cut@35m) prints runs a job
     it overwrites the key of a rival: control(set@0,cut@35m) RENEWS
-- finds: wrong answer [leader] it keeps "role=leader"
+- finds: wrong answer [leader] it does not remove "role=leader"
   given: LEADER; COMPLAINS; control(cut@35m) file role=leader
   breaks: control(kill@30m,cut@7199s) file role=leader
   keeps: control(kill@30m,cut@7199s) file role=standby
@@ -135,7 +135,7 @@
     it resigns in the same words: says error 2, stepping down
 
 # signals.cc
-- finds: no end after signal [lost signal] if SIGTERM arrives after the program checks its flag
+- finds: no end after signal [lost signal] if SIGTERM arrives after the program checks its signal flag
   given: PAUSES; fault host.pause.delay delay=10m; 5m SIGTERM
   breaks: 140m ends exit 0
   keeps: 10m ends exit 0
@@ -145,14 +145,14 @@
     10m step set by=peer key=cmapsim.nobody value=uint8:1
   breaks: 10m ends exit 0
   keeps: 1m ends exit 0
-- finds: silently stopped [lost signal] if SIGHUP arrives after the program checks its flag but before it waits, it does not print "reloaded"
+- finds: silently stopped [lost signal] if SIGHUP arrives after the program checks its signal flag but before it starts waiting, the program does not print "reloaded"
   given: PAUSES; survives SIGHUP; fault host.pause.delay delay=10m; 5m step signal signal=SIGHUP
   breaks: control(signal@2h,signal@5m) prints reloaded
   keeps: control(signal@2h,signal@5m) 2h ends exit 0  # it ignores the signal
   unless:
     it responds: prints reloaded
     it ends with an error: ends exit 1
-- finds: wrong answer [cut wait] continues when SIGHUP interrupts sleep, as if the full 1m had passed
+- finds: wrong answer [cut wait] continues when SIGHUP interrupts sleep, as if the full timeout of 1m had expired
   given: SLEEPS; survives SIGHUP; SLEEP_CUT; usual 1m ends exit 0; control(signal@1ms) ends exit 0
   breaks: [ends exit 0, SETS_MARK; 1m ends exit 0; usual SETS_MARK]
   keeps: 1m ends exit 0
@@ -173,7 +173,7 @@
   unless:
     it reports the timeout: COMPLAINS
     it does not wait for the answer: ends exit 0
-- finds: wrong answer [silence] the change of app.limit is reverted immediately, but after 1m
+- finds: wrong answer [silence] a change to app.limit is reverted immediately, but after 1m
   given: 5s DELETED; usual BECOMES_7; prints ready; ends exit 0
   breaks: 1m prints ready; ends exit 0
   keeps: [5s prints ready; ends exit 0, 1m prints gave up; ends exit 0, 1h ends until]
@@ -195,7 +195,7 @@
   given: WATCHED; 1h SLOW_CALLBACK
   breaks: TRACEBACK; 61m ends exit 1
   keeps: [TRACEBACK, COMPLAINS; 61m ends exit 1]
-- finds: livelock [] endless loop when app.limit changes before the callback reads it
+- finds: livelock [] busy loop when app.limit changes before the callback reads it
   given: WATCHED; 1h SLOW_CALLBACK
   breaks: 61m get key=app.limit -> CS_ERR_INVALID_PARAM; ends limit trace
   keeps: [61m ends limit trace, 61m HEARS_7; READS_7; ends limit trace]
