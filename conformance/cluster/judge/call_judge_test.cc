@@ -72,7 +72,8 @@ TEST(ReloadJudge, RemarksOnPingsThatFollowTheOldToken) {
   const std::string key = "runtime.config.totem.interface.0.knet_ping_timeout uint32:";
   const MadeUpCluster stale = ClusterAfterReload(key + "500\t", key + "900\t");
   EXPECT_EQ(stale.Ids("reload."), "");
-  EXPECT_NE(FormatClusterTrace(stale.Judged(10)).find("from the old `token`"), std::string::npos);
+  EXPECT_NE(FormatClusterTrace(stale.Judged(10)).find("from the previous value of `token`"),
+            std::string::npos);
   const std::string set = "totem.interface.0.knet_ping_timeout uint32:900\t";
   EXPECT_EQ(ClusterAfterReload(key + "500\t" + set, key + "900\t" + set).Ids("reload."),
             "reload.keys/runtime");

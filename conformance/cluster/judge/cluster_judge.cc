@@ -98,14 +98,14 @@ void ClusterJudge::Finish(const RunEnding& ending) {
   for (const auto& judge : judges_) judge->Finish(now_, whole && !problem());
   if (case_.plan.talk != ProbeTraffic::kNone) JudgeGroup(trace_, all_.recoveries, verdicts_);
   const auto leave_rest = [&](const std::string& why) {
-    verdicts_.LeaveOut({now_}, NotJudgedReason::kAsked, "*", "the rest", why);
+    verdicts_.LeaveOut({now_}, NotJudgedReason::kAsked, "*", "the rest of the run", why);
   };
   if (problem()) {
     leave_rest(problem()->line);
   } else if (ending.status != 0) {
     verdicts_.FindIn(AnyNode::kEndsWorld, {now_}, "run.ends",
-                     "the simulation ends with " + ending.text);
-    leave_rest("the simulation ended");
+                     "the simulation ends early (" + ending.text + ")");
+    leave_rest("the simulation ended early");
   } else if (has(kStorm)) {
     leave_rest("a datagram storm ended the run");
   }

@@ -116,7 +116,7 @@ class CommandJudge : public EventJudge {
                        Quoted(TextOf(key)) + " does not finish", 0, command.last_lines);
       } else {
         verdicts_.LeaveOut({now}, NotJudgedReason::kPartial, {}, TextForPartOfCommand(TextOf(key)),
-                           "the command was still running at the end");
+                           "the command was still running when the run ended");
       }
     }
     if (whole && !plan_.oracles.empty() && !has_oracles_) {
@@ -252,7 +252,7 @@ class CommandJudge : public EventJudge {
   void GiveUp(const Key& key, const MissingProgram& missing) {
     std::string text = DescribeMissingProgram(missing) + " on " + plan_.NameOf(key.node);
     if (!missing.script.empty()) {
-      text += fmt::format(", in line {} of {}", missing.line, missing.script);
+      text += fmt::format(" (line {} of {})", missing.line, missing.script);
     }
     const std::string_view package = PackageOf(missing.name);
     if (!missing.exists && !package.empty())
@@ -274,8 +274,8 @@ class CommandJudge : public EventJudge {
     if (ExpectationOf(key).status == kBySignal + signal || command.signals.contains(signal)) return;
     command.blamed = true;
     verdicts_.FindIn(crash.program, at, "program.crash/" + WordForId(crash.program),
-                     fmt::format("{} crashes with {}, in {}", crash.program, SignalName(signal),
-                                 Quoted(TextOf(key))),
+                     fmt::format("{} crashes with {} during the command {}", crash.program,
+                                 SignalName(signal), Quoted(TextOf(key))),
                      /*names_function=*/true);
   }
 

@@ -89,8 +89,9 @@ class GroupJudge {
   void Run() {
     for (const ClusterEvent& event : trace_.events) TakeEvent(event);
     if (verdicts_.HasClause("group.gap"))
-      verdicts_.Suspend(0, "group.same",
-                        "the group.gap finding already implies that the messages differ");
+      verdicts_.Suspend(
+          0, "group.same",
+          "the group.gap finding already shows that the processes received different messages");
     for (size_t i = 0; i < members_.size(); ++i) {
       const Positions places = PositionsAt(members_[i]);
       for (size_t j = i + 1; j < members_.size(); ++j) {
@@ -183,8 +184,8 @@ class GroupJudge {
     std::ranges::set_symmetric_difference(told, member.view, std::back_inserter(odd));
     if (is_first || odd.empty()) return;
     Find(event, "group.change",
-         fmt::format("the new member list of the CPG group {} a process on {}, which contradicts "
-                     "the joined and left lists",
+         fmt::format("receives a CPG `member_list` that {} a process on {}, but `joined_list` and "
+                     "`left_list` report no such change",
                      member.view.contains(odd.front()) ? "includes" : "omits", NameOf(odd.front())),
          odd.front());
   }
@@ -212,7 +213,7 @@ class GroupJudge {
       if (Has(members, NodeOfProcess(process))) continue;
       Find(at, "group.ghost/" + how,
            "lists a process on " + NameOf(process) +
-               " in the CPG group, but that node is not a member",
+               " as a member of the CPG group, although that node is not in the cluster",
            process);
     }
   }
@@ -228,7 +229,7 @@ class GroupJudge {
     const bool is_settled = !synchronises && cluster_[event.node].synchronised == Phase::kReady;
     Find(event, is_settled ? "group.leave/settled" : "group.leave",
          "is notified that a process on " + NameOf(gone) +
-             " left the CPG group, but that process was not a member",
+             " left the CPG group, although that process was not in the group",
          gone);
   }
 
@@ -323,7 +324,7 @@ class GroupJudge {
           event,
           "group.gap/" +
               CauseOfLoss({sender, missing}, event.node, NodeOfProcess(sender), from, event.at),
-          fmt::format("misses {} from {}, and was not notified that the sender left",
+          fmt::format("does not receive {} from {}, and was not notified that the sender had left",
                       missing == number - 1 ? fmt::format("message {}", missing)
                                             : fmt::format("messages {} to {}", missing, number - 1),
                       NameOf(sender)),
@@ -459,10 +460,12 @@ class GroupJudge {
     const std::string name = NameOf(other.self);
     if (!member.view.contains(other.self)) {
       Find(at, "group.absent",
-           "does not list the process on member node " + name + " in the CPG group", other.self);
+           "does not list the test process on " + name +
+               " in the CPG group, although that node is in the cluster",
+           other.self);
     } else if (other.last_said == 0 && other.view.contains(other.self)) {
       Find(at, other.is_stuck_in_parts ? "group.flow/in-parts" : "group.flow/refused",
-           "corosync on " + name + " no longer accepts messages", other.self);
+           "corosync on " + name + " no longer accepts CPG messages", other.self);
     } else if (member.listened && member.highest[other.self] < other.last_said) {
       Find(at, "group.flow/lost", "never receives the last message from " + name, other.self);
     }

@@ -106,20 +106,20 @@ class JoinJudge : public EventJudge {
       told.erase(gone);
       if (!sees.lists_nodes && group.contains(gone) && !group[gone].left_at)
         find("group.leave/unasked",
-             "is notified that {} left, but that process did not ask to leave", gone);
+             "is notified that {} left, although that process did not ask to leave", gone);
     }
     for (const Process come : all.subspan(sees.left, sees.joined)) told[come] = event.at;
     const bool is_first = std::exchange(joiner.view, {}).empty();
     for (const Process member : all.subspan(sees.left + sees.joined)) {
       if (!told.contains(member) && !is_first)
         find("group.change/several",
-             "sees {} as a member, which contradicts the joined and left lists", member);
+             "sees {} in `member_list`, although `joined_list` did not report it", member);
       joiner.view[member] = told.contains(member) ? told.at(member) : event.at;
     }
     for (const auto& [member, since] : told) {
       if (!joiner.view.contains(member))
         find("group.change/several",
-             "does not see {} as a member, which contradicts the joined and left lists", member);
+             "no longer sees {} in `member_list`, although `left_list` did not report it", member);
     }
   }
 
@@ -132,11 +132,10 @@ class JoinJudge : public EventJudge {
       Find(event.at, id, hears.group, hears.process, text, hears.sender);
     };
     if (hears.message == 0)
-      return find("group.whole/several",
-                  "receives a message from {} that was not sent to this group");
+      return find("group.whole/several", "receives a message that {} did not send to this group");
     if (!joiner.view.contains(hears.process))
       find(joiner.left_at ? "group.leave/still-hears" : "group.whole/before-join",
-           "receives a message from {}, although the receiver is not a member");
+           "is not a member, but receives a message from {}");
     if (hears.message <= std::exchange(joiner.heard[hears.sender], hears.message))
       find("group.once/several", "receives a message from {} twice or out of order");
   }
@@ -151,9 +150,9 @@ class JoinJudge : public EventJudge {
     if (is_interrupted || busy_at_ + kLogDelay > cluster_.looked_at()) {
       return verdicts_.LeaveOut({now}, NotJudgedReason::kPartial,
                                 "group.ghost,group.absent,group.flow",
-                                "the membership of the `join` groups",
+                                "the membership of the CPG groups in `join` steps",
                                 is_interrupted ? "a synchronisation was interrupted"
-                                               : "it was still changing at the end");
+                                               : "it was still changing when the run ended");
     }
     for (const auto& [name, group] : groups_) {
       for (const auto& [process, joiner] : group) {

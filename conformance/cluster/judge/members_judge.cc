@@ -189,9 +189,10 @@ class MembersJudge : public EventJudge {
         return;
       case EventKind::kTwice: {
         const auto [index, nodes] = event.As<ev::Twice>();
-        return verdicts_.Find(
-            event, "resource.once",
-            plan_.once.at(index) + " is on several nodes: " + trace_.NamesOf(nodes), nodes);
+        return verdicts_.Find(event, "resource.once",
+                              plan_.once.at(index) + " exists on several nodes at the same time: " +
+                                  trace_.NamesOf(nodes),
+                              nodes);
       }
       case EventKind::kStorm: {
         // The known storm consists of join messages, so it needs a node that forms a membership.
@@ -200,9 +201,9 @@ class MembersJudge : public EventJudge {
           return node.runs &&
                  (node.phase < Phase::kMembership || event.at - node.phase_at < kSecond);
         });
-        return verdicts_.Find(
-            event, forming != 0 ? "daemon.storm" : "daemon.storm/settled",
-            fmt::format("{} datagrams in one second", event.As<ev::Storm>().datagrams));
+        return verdicts_.Find(event, forming != 0 ? "daemon.storm" : "daemon.storm/settled",
+                              fmt::format("datagram storm: {} datagrams were sent in one second",
+                                          event.As<ev::Storm>().datagrams));
       }
       case EventKind::kUnjudged:
         return LeaveOutFinalState(event, event.As<ev::Unjudged>().why);
@@ -316,14 +317,15 @@ class MembersJudge : public EventJudge {
     if (!crypto.starts_with("none") || crypto.ends_with("none") ||
         std::has_single_bit(plan_.members()))
       return;
-    verdicts_.Find(
-        at, kIdOfHashOnly,
-        "loses all its links: with a hash and no cipher, knet computed an impossible MTU");
-    verdicts_.GiveUp({"knet on " + trace_.NameOf(at.node) + " has an impossible MTU"});
+    verdicts_.Find(at, kIdOfHashOnly,
+                   "loses all its links, because knet computes an invalid MTU when a hash is set "
+                   "without a cipher");
+    verdicts_.GiveUp({"knet on " + trace_.NameOf(at.node) + " computed an invalid MTU"});
   }
 
   void GiveUpOnForming() {
-    std::string states = "timed out waiting for all initial nodes to become quorate members:\n";
+    std::string states =
+        "timed out waiting for all initial nodes to join the cluster and become quorate:\n";
     for (const int i : NodesIn(cluster_.running())) {
       const ev::Quorum quorum = cluster_[i].quorum();
       states += fmt::format(
@@ -387,7 +389,8 @@ class MembersJudge : public EventJudge {
           const std::string how = is_unchecked ? "interface-unchecked"
                                   : alone      ? "forming-alone"
                                                : "forming";
-          return find(i, known.value_or("members.return/" + how), "is still forming memberships");
+          return find(i, known.value_or("members.return/" + how),
+                      "is still trying to form a membership");
         }
         if (reason == "sync" && node.phase != Phase::kReady) {
           return find(i, known.value_or("members.return/synchronising"), "is still synchronising");
@@ -395,8 +398,8 @@ class MembersJudge : public EventJudge {
         if (reason == "apart" && quorum.members != (node.reach & running)) {
           const bool more = (quorum.members & ~(node.reach & running)) != 0;
           return find(i, more ? "members.return/stale" : "members.return/apart",
-                      "has the members " + trace_.NamesOf(quorum.members) + ", but can reach " +
-                          trace_.NamesOf(node.reach & running));
+                      "has the wrong membership (members: " + trace_.NamesOf(quorum.members) +
+                          "; reachable nodes: " + trace_.NamesOf(node.reach & running) + ")");
         }
       }
     }
@@ -424,7 +427,8 @@ class MembersJudge : public EventJudge {
           rules_.waits_for_all && rules_.options.empty() && most && (losers & quorum.members) != 0;
       return verdicts_.Find(
           at, waits_again ? "quorum.agreed/wait-for-all" : IdWithOptions("quorum.agreed"),
-          "only some members of one partition are quorate: " + members, quorum.members);
+          "the members of a partition disagree about whether it is quorate: " + members,
+          quorum.members);
     }
     const bool whole = quorum.members == plan_.members();
     if ((rules_.by_majority || whole) && quorum.is_quorate != most) {
@@ -436,9 +440,10 @@ class MembersJudge : public EventJudge {
   void JudgeAnswers(const ClusterEvent& event, ev::Quorum quorum) {
     const auto& answers = event.As<ev::Answers>();
     const auto differs = [&](const std::string& id, const std::string& text) {
-      verdicts_.Find(event, "members.answers/" + id,
-                     fmt::format("{}, but its clients last received \"{}quorate: {}\"", text,
-                                 quorum.is_quorate ? "" : "not ", trace_.NamesOf(quorum.members)));
+      verdicts_.Find(
+          event, "members.answers/" + id,
+          fmt::format("{}, but the last quorum callback reported \"{}quorate: {}\"", text,
+                      quorum.is_quorate ? "" : "not ", trace_.NamesOf(quorum.members)));
     };
     if ((answers.quorate != 0) != quorum.is_quorate) {
       differs("quorum_getquorate", fmt::format("quorum_getquorate returns {}", answers.quorate));

@@ -66,7 +66,8 @@ class ReloadJudge : public EventJudge {
     if (event.kind == EventKind::kStart) node.has_objected = false;
     if (const auto* says = event.If<ev::Says>()) {
       if (says->meaning == LogMeaning::kIgnoresSetting && IsReloadable(says->name))
-        verdicts_.Find(event, "reload.keys/ignored", "ignores a reload of " + says->name);
+        verdicts_.Find(event, "reload.keys/ignored",
+                       "ignores the new value of " + says->name + " during a reload");
       node.has_objected |= says->meaning == LogMeaning::kIgnoresSetting ||
                            says->meaning == LogMeaning::kRefusesReload;
     }
@@ -85,13 +86,14 @@ class ReloadJudge : public EventJudge {
   }
   void Finish(Nanos now, bool whole) override {
     if (whole && unjudged_bad_reloads_ > 0)
-      verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "reload.keys", "a `bad_reload`",
-                         "no daemon answered it while the cluster was stable, or a command set "
-                         "keys at the same time");
+      verdicts_.LeaveOut({now}, NotJudgedReason::kAsked, "reload.keys", "a `bad_reload` step",
+                         "either no daemon responded to the reload while the cluster was stable, "
+                         "or a command set keys at the same time");
     if (!whole || !is_owed_) return;
-    verdicts_.Suspend(now, "reload.keys",
-                      "no daemon accepted the whole of the last configuration, or a step set keys",
-                      "part of reload.keys");
+    verdicts_.Suspend(
+        now, "reload.keys",
+        "either no daemon accepted the last configuration in full, or a step set CMAP keys",
+        "part of reload.keys");
   }
 
  private:
@@ -113,9 +115,12 @@ class ReloadJudge : public EventJudge {
     if (answer == nullptr) return;
     --unjudged_bad_reloads_;
     if (answer->is_accepted) {
-      verdicts_.Find(event, "reload.keys/accepted", "accepts the file of a `bad_reload`");
-      return verdicts_.Suspend(event.at, "quorum.*,members.*,links.*",
-                               "the daemons use the file of a `bad_reload`", "the rest");
+      verdicts_.Find(event, "reload.keys/accepted",
+                     "accepts the invalid configuration of a `bad_reload` step");
+      return verdicts_.Suspend(
+          event.at, "quorum.*,members.*,links.*",
+          "the daemons accepted the invalid configuration of a `bad_reload` step",
+          "the rest of the run");
     }
     // Excuse changed votes if a quorum device or last_man_standing may have changed them.
     const Settings& settings = cluster_.SettingsOf(event.node);
@@ -125,19 +130,22 @@ class ReloadJudge : public EventJudge {
     if (answer->changes_votes && !may_change)
       verdicts_.Find(
           event, "reload.keys/refused",
-          "a refused reload changes the votes, the quorum or the flags of votequorum_getinfo");
+          "a rejected reload changes the votes, quorum or flags that votequorum_getinfo reports");
   }
 
   void JudgeChange(TimeAndNode at, const ev::KeyChange& change) {
     const auto& [key, before, after] = change;
     const std::string text =
-        fmt::format("a refused reload changes {} from {} to {}", key,
-                    before.empty() ? "missing" : before, after.empty() ? "missing" : after);
+        "a rejected reload " +
+        (after.empty()    ? fmt::format("deletes {} (previously {})", key, before)
+         : before.empty() ? fmt::format("creates {} with the value {}", key, after)
+                          : fmt::format("changes {} from {} to {}", key, before, after));
     // corosync derives knet's ping times from the `token` before a reload. So after an accepted
     // reload, even a refused one may bring them up to date.
     if (key.starts_with(kRuntime) && NameOfSetting(key).starts_with("knet_ping_") &&
         has_reloaded_ && !cluster_.SettingsOf(at.node).contains(key.substr(kRuntime.size())))
-      return verdicts_.Remark(at, text + "; corosync updates this key one reload late");
+      return verdicts_.Remark(
+          at, text + "; corosync updates this key only at the next reload after `token` changes");
     const ConfigurationFile file(WithSections(cluster_.FileOf(at.node), bad_sections_));
     if (!after.empty() || key.starts_with("runtime.") || file.Keys().contains(key))
       return verdicts_.Find(at, "reload.keys/refused", text);
@@ -145,8 +153,8 @@ class ReloadJudge : public EventJudge {
     // for derived keys, such as nodelist.local_node_pos, or each refusal would get one.
     if (!cluster_.SettingsOf(at.node).contains(key)) return;
     verdicts_.Remark(at, text +
-                             "; corosync deletes the keys that are missing from a file before it "
-                             "validates the file");
+                             "; if the new file omits a key, corosync deletes that key from CMAP "
+                             "before validating the file");
   }
 
   void Compare(const ClusterEvent& reloaded, const Settings& restarted) {
@@ -164,7 +172,8 @@ class ReloadJudge : public EventJudge {
         if (habit == Habit::kNone) {
           verdicts_.Find(reloaded, "reload.keys/" + key.substr(0, key.find('.')), text);
         } else if (habit == Habit::kStalePing && key.ends_with("timeout")) {
-          verdicts_.Remark(reloaded, text + "; corosync computes it from the old `token`");
+          verdicts_.Remark(
+              reloaded, text + "; corosync computes this key from the previous value of `token`");
         }
       }
     }
@@ -176,9 +185,9 @@ class ReloadJudge : public EventJudge {
       const auto used = keys.find(std::string(kRuntime) + key);
       if (used == keys.end() || used->second == value) continue;
       if (!IsUsedAsWritten(key, value, used->second)) continue;
-      verdicts_.Find(
-          at, "reload.keys/ignored",
-          fmt::format("{} is {}, but the file has {}", used->first, used->second, value));
+      verdicts_.Find(at, "reload.keys/ignored",
+                     fmt::format("{} is {}, but corosync.conf specifies {}", used->first,
+                                 used->second, value));
     }
   }
 

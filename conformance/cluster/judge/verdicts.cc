@@ -93,12 +93,12 @@ bool AsksDaemonToEnd(const ev::Effect& done) {
 std::string SentenceOfEffect(const ev::Effect& done) {
   using enum CommandEffect;
   if (done.effect == kUsesSockets)
-    return "cmapsim cannot see a command's requests over the socket transport";
+    return "cmapsim cannot observe the requests that a command sends over the socket transport";
   if (done.effect == kSignalsDaemon)
     return "a command sent " + SignalName(done.signal) + " to corosync";
   if (done.effect == kWritesDisk) return "a command wrote to a shared disk";
   if (done.effect == kStartsDaemon) return "a command started corosync";
-  return "the plan changed " + (done.effect == kSetsVotes ? "votes" : done.key);
+  return "the plan changed " + (done.effect == kSetsVotes ? "the votes" : done.key);
 }
 
 }  // namespace cluster

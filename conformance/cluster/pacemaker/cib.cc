@@ -124,8 +124,9 @@ class CibReader {
   ErrorOr<void> ReadPrimitive(const XmlElement& primitive) {
     PlannedResource resource = {primitive.Get("id")};
     if (resource.id.empty() || primitive.Get("class").empty() || primitive.Get("type").empty())
-      return Refusal(primitive,
-                     "expected a primitive with `id`, `class` and `type`, or a `template`");
+      return Refusal(
+          primitive,
+          "incomplete primitive; it needs an `id`, and either `class` and `type` or a `template`");
     if (std::ranges::count(cib_.resources, resource.id, &PlannedResource::id) != 0)
       return Refusal(primitive, "duplicate resource " + Quoted(resource.id));
     if (cib_.resources.size() == kMostResources)
@@ -136,7 +137,7 @@ class CibReader {
     if (resource.agent == "ocf:pacemaker:remote" || !MetaAttribute("remote-node").empty()) {
       return Refusal(primitive, resource.id +
                                     " is a remote or guest node, which cmapsim does not simulate; "
-                                    "remove it from a copy of the CIB");
+                                    "use a copy of the CIB without it");
     }
     for (const XmlElement* const parent : path_) {
       if (parent != &primitive) resource.parents.push_back(parent->Get("id"));
@@ -193,8 +194,9 @@ ErrorOr<Cib> ParseCib(std::string_view text, const std::string& file) {
   }
   cib.as_written = cib.root;
   if (!ResolveReferences(cib.root.children[0]))
-    return Error(file +
-                 ": its references and templates expand to more than 16 MiB, which is the limit");
+    return Error(
+        file +
+        ": the CIB exceeds the limit of 16 MiB after its references and templates are expanded");
   // Limit the size, because each <rsc_expression> is expanded for each agent that it selects.
   if (cib.root.All("rsc_expression").size() * cib.root.All("primitive").size() > 100'000)
     return Error(file +

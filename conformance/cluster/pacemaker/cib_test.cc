@@ -43,7 +43,7 @@ TEST(Cib, NamesTheLineOfWhatItRefuses) {
   std::string references;
   for (int i = 0; i < 200; ++i) references += "<nvpair id-ref='a'/>";
   begins(CibWith(Primitive("p", SetOf("meta", Pair("a", std::string(100'000, 'x')) + references))),
-         "c.xml: its references and templates expand to more than 16 MiB");
+         "c.xml: the CIB exceeds the limit of 16 MiB");
   begins("<!DOCTYPE cib []><cib/>", "c.xml:1: invalid CIB XML: a DOCTYPE is not allowed");
   begins("\n<resources/>", "c.xml:2: missing <cib>");
   begins(CibWith("\n<bundle id='b'/>"), "c.xml:5: a bundle needs containers");

@@ -67,10 +67,10 @@ void AddPermanentScores(const ClusterPlan& plan, const Cib& cib, const PlannedRe
             (pair->Get("value").starts_with('-') && !HasLocationForPromotion(cib, resource));
         if (forbids) missing.unpromotable[resource.id] |= Only(node);
         missing.notes.push_back(fmt::format(
-            "{}:{}: {} has the promotion score {}={}, {}but the stand-in of {} sets its own score; "
-            "to override it, set `scores` in a plan",
+            "{}:{}: {} has the promotion score {}={}{}, but the stand-in agent for {} sets its own "
+            "score; to choose the scores yourself, set `scores` in a plan",
             cib.file, pair->line, plan.NameOf(node), pair->Get("name"), pair->Get("value"),
-            forbids ? "which forbids promotion on that node, " : "", resource.id));
+            forbids ? " (which forbids promotion there)" : "", resource.id));
       }
     }
   }
@@ -86,8 +86,8 @@ void AddUnfencedDlm(const Cib& cib, const PlannedResource& resource, MissingPart
       IsTrueInCib(ValueInSets(primitive, "instance_attributes", "allow_stonith_disabled"));
   missing.unfenced_dlms.push_back(resource.id);
   missing.notes.push_back(fmt::format(
-      "{}:{}: with stonith-enabled=false, {}, but the stand-in of {} keeps running, so the results "
-      "are wrong for all resources that need the DLM",
+      "{}:{}: with stonith-enabled=false, {}; the stand-in agent for {} keeps running instead, so "
+      "the results are wrong for all resources that need the DLM",
       cib.file, primitive.line,
       starts ? "the real DLM blocks when a node is lost" : "the real DLM does not start",
       resource.id));
@@ -113,8 +113,8 @@ MissingParts MissingPartsOf(const ClusterPlan& plan, const Cib& cib) {
   }
   if (cib.denies_sbd && !plan.sbd.empty()) {
     missing.notes.push_back(plan.cib +
-                            ": have-watchdog=false says that sbd does not run in your cluster, but "
-                            "the simulation starts it, so the results may be too optimistic");
+                            ": have-watchdog=false indicates that your cluster does not use sbd, "
+                            "but the simulation starts sbd, so the results may be too optimistic");
   }
   return missing;
 }

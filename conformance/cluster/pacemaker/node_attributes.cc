@@ -126,13 +126,14 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
     AddIfNew(name.substr(0, name.find('#')) + " on " + node, failed);
   if (!failed.empty()) {
     notes.push_back("the CIB's status has a fail count for " + Few(failed, 4) +
-                    "; the simulation counts these failures as if they had just happened, but "
-                    "ignores the failed operation and its on-fail setting");
+                    "; the simulation counts these failures as if they had just happened, but does "
+                    "not apply the on-fail setting of the failed operation");
   }
   if (!left_out.empty()) {
-    notes.push_back("the simulation ignores " + Few(left_out, 4) +
-                    " in the CIB's status; all nodes start afresh and the stand-ins set their own "
-                    "attributes, so resources may start on different nodes than in your cluster");
+    notes.push_back(
+        "the simulation ignores " + Few(left_out, 4) +
+        " in the CIB's status; all nodes start from scratch and the stand-in agents set their own "
+        "attributes, so resources may start on different nodes than in your cluster");
   }
   set.insert({"standby", "maintenance", "terminate"});  // an administrator sets these
   for (const XmlElement* const nodes : cib.root.All("nodes")) {
@@ -141,9 +142,9 @@ std::vector<std::string> NotesOnAttributes(const ClusterPlan& plan, Cib cib) {
   for (const auto& [name, line] : AttributesInRules(cib.root)) {
     if (IsListed(name, of_status)) {
       notes.push_back(
-          fmt::format("{}:{}: a rule reads the node attribute {}, which keeps its value from the "
-                      "CIB's status throughout the simulation; if a real agent would change it, "
-                      "the simulated failovers may be wrong",
+          fmt::format("{}:{}: a rule reads the node attribute {}, whose value is taken from the "
+                      "CIB's status and never changes in the simulation; if a real agent would "
+                      "change this attribute, the simulated failovers may be wrong",
                       cib.file, line, name));
     }
     if (set.contains(name)) continue;

@@ -121,7 +121,7 @@ class PacemakerReader {
     if (const YamlNode* node = map_["watchdog"]) {
       plan_.watchdog = ReadTime(*node);
       if (plan_.watchdog < kSecond || plan_.watchdog > kHour || plan_.watchdog % kSecond != 0)
-        FailExpected(*node, "whole seconds from 1s to 1h");
+        FailExpected(*node, "a whole number of seconds from 1s to 1h");
     }
     for (const std::string& path : ReadTexts(map_["disks"], "the path of a disk"))
       AddDisk(*map_["disks"], path);
@@ -129,8 +129,8 @@ class PacemakerReader {
     ReadSbd(map_["sbd"]);
     if (!source_.sbd_dump.empty() && plan_.OfSbd("SBD_DEVICE").empty()) {
       source_.unused.push_back(source_.sbd_dump +
-                               " has no effect: this cluster has no sbd disk; also pass sbd's "
-                               "settings, including SBD_DEVICE");
+                               " has no effect, because no sbd disk is configured; also pass an "
+                               "sbd configuration file that sets SBD_DEVICE");
     }
     if (plan_.watchdog != 0 && !plan_.sbd.empty())
       Fail(*map_["watchdog"],
@@ -171,9 +171,9 @@ class PacemakerReader {
          name + ":" + std::to_string(found == settings_.end() ? 1 : found->line) +
              ": missing nodelist (corosync 2 could find its nodes by multicast, but corosync 3 "
              "cannot); add one with the name, nodeid and ring0_addr of each node" +
-             (name == plan_.configuration ? ""
-                                          : "; to override this file, pass an edited corosync.conf "
-                                            "together with the archive"));
+             (name == plan_.configuration
+                  ? ""
+                  : ", and pass the edited corosync.conf together with the archive"));
   }
 
   [[nodiscard]] bool IsStartedByPrograms(std::string_view daemon) const {
@@ -184,7 +184,7 @@ class PacemakerReader {
     if (!path.starts_with("/dev/") || path.starts_with("/dev/shm") || path.ends_with('/') ||
         path.starts_with("/dev/watchdog") ||
         std::filesystem::path(path).lexically_normal() != path) {
-      Fail(place, Quoted(path) + " is not a disk path; expected one such as /dev/sdb");
+      Fail(place, Quoted(path) + " is not a valid disk path; expected a path such as /dev/sdb");
     }
     if (std::ranges::count(plan_.disks, path) != 0) return;
     if (plan_.disks.size() == kMostPlannedDisks) Fail(place, "too many disks; the limit is 8");
@@ -217,15 +217,15 @@ class PacemakerReader {
       return std::ranges::count(plan_.nodes, one.name, &PlannedNode::name) != 0;
     };
     if (cib_->nodes.empty() || std::ranges::any_of(cib_->nodes, is_planned)) return;
-    Fail(node, cib_->file + ":" + std::to_string(cib_->nodes[0].line) + ": the CIB has the node " +
-                   Quoted(cib_->nodes[0].name) + ", but corosync has " +
-                   Quoted(plan_.nodes[0].name) + "; use the same node names in both");
+    Fail(node, cib_->file + ":" + std::to_string(cib_->nodes[0].line) +
+                   ": the node names in the CIB (such as " + Quoted(cib_->nodes[0].name) +
+                   ") do not match corosync's (such as " + Quoted(plan_.nodes[0].name) +
+                   "); use the same node names in both");
   }
 
   void CheckSbdVariable(const std::string& place, const std::string& name) const {
     if (FindWord(name, kSbdVariables)) return;
-    std::string& note =
-        source_.unused.emplace_back(place + "sbd does not know the variable " + name);
+    std::string& note = source_.unused.emplace_back(place + "unknown sbd variable " + name);
     if (const auto meant = NearestWord(name, kSbdVariables))
       note.append("; did you mean ").append(*meant).append("?");
   }
@@ -305,8 +305,8 @@ class PacemakerReader {
           variables[name] = IsNull(value) ? "" : ReadScalar(value, "a value");
         } else {
           FailExpected(node.children[i],
-                       "file, msgwait, watchdog, TimeoutStartSec, or a variable of sbd(8) such as "
-                       "SBD_DEVICE");
+                       "`file`, `msgwait`, `watchdog`, `TimeoutStartSec`, or an sbd(8) variable "
+                       "such as SBD_DEVICE");
         }
       }
     }
@@ -351,7 +351,7 @@ class PacemakerReader {
     std::string& seconds = variables["SBD_WATCHDOG_TIMEOUT"];
     // The timeout may have a unit. If it is empty, the default applies.
     const Nanos timeout = seconds.empty() ? 5 : ParseInterval(seconds) / kSecond;
-    if (timeout == 0) Fail(place, "SBD_WATCHDOG_TIMEOUT: expected seconds, such as 5");
+    if (timeout == 0) Fail(place, "SBD_WATCHDOG_TIMEOUT: expected a number of seconds, such as 5");
     seconds = std::to_string(timeout);
     if (!devices.empty() && !variables.contains(kSbdMsgwait)) {
       ReadSbdDump(variables);
@@ -366,10 +366,9 @@ class PacemakerReader {
       size += name.size() + value.size() + 2;
     }
     if (size > kLargestSbdEnvironment) {
-      Fail(place,
-           (source_.sbd_file.empty() ? "sbd" : source_.sbd_file) + ": the variables take " +
-               std::to_string(size) +
-               " bytes; expected at most 32 KiB, because they are passed in the environment");
+      Fail(place, (source_.sbd_file.empty() ? "sbd" : source_.sbd_file) + ": the variables take " +
+                      std::to_string(size) +
+                      " bytes; the limit is 32 KiB, because they are passed in the environment");
     }
   }
 
@@ -416,7 +415,7 @@ class PacemakerReader {
 
   [[nodiscard]] int ReadMachine(const YamlNode& node) const {
     const NodeSet machines = ReadNodeSet(plan_, node, plan_.all());
-    if (!std::has_single_bit(machines)) FailExpected(node, "one node or host");
+    if (!std::has_single_bit(machines)) FailExpected(node, "a single node or host");
     return std::countr_zero(machines);
   }
 
@@ -476,7 +475,8 @@ class PacemakerReader {
     if (const YamlNode* scores = map["scores"]) {
       if (!resource.is_promotable || resource.is_real)
         Fail(*scores, "cannot set `scores` for " + resource.id +
-                          ", because it is not in a promotable clone or uses its real agent");
+                          "; only a resource in a promotable clone that uses a stand-in agent can "
+                          "have `scores`");
       resource.scores.clear();
       ForEachNode(*scores, "{alpha: 100}", [&](size_t index, const YamlNode& score) {
         resource.scores.push_back({plan_.nodes[index].name,

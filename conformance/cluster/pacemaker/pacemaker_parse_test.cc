@@ -92,9 +92,9 @@ TEST(PacemakerParse, SaysWhatIsWrong) {
       {"steps: [{slow: vip}]", "by"},
       {"resources: {web: {agent: real}}", "needs a service manager"},
       {"resources: {vip: {promoted_on: a}}", "is not in a promotable clone"},
-      {"disks: /etc/passwd", "is not a disk path"},
+      {"disks: /etc/passwd", "is not a valid disk path"},
       {"watchdog: 60s", "`watchdog` cannot be combined with sbd"},
-      {"sbd: {timeout: 5}", "a variable of sbd(8)"}};
+      {"sbd: {timeout: 5}", "an sbd(8) variable"}};
   for (const auto& [fields, words] : cases) {
     const auto plan = Parse(fields);
     ASSERT_FALSE(plan) << fields;

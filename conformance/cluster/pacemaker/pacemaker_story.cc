@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
 
 #include "sim/core/lists.h"
 
@@ -67,14 +68,18 @@ std::string PacemakerStory::EndWantedFencings(const ClusterTrace& trace, NodeSet
 std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEvent& event) {
   const bool changes = states_.TakeEvent(event);
   if (const auto* const end = event.If<ev::Rest>()) {
+    NodeSet targets = 0;
+    for (const auto& [ends, is_open] : wanted_fencings_) targets |= is_open ? Only(ends.second) : 0;
+    const std::string dropped = "pacemaker has dropped the request, and " + trace.NamesOf(targets) +
+                                (std::has_single_bit(targets) ? " is" : " are") + " in the cluster";
     const bool are_back = std::ranges::all_of(wanted_fencings_, [&](const auto& fencing) {
       const auto [node, target] = fencing.first;
       return !fencing.second || Has(states_.cluster()[node].last_quorum.members, target);
     });
     return EndWantedFencings(trace, ~NodeSet{0},
                              are_back && end->rest == Rest::kAtRest
-                                 ? "the target is a cluster member, and pacemaker is idle again"
-                                 : "pacemaker logged no reason before the run ended");
+                                 ? dropped
+                                 : "the run ended first, and pacemaker logged no reason");
   }
   if (event.node == kNoNode) return {};
   const std::string node = trace.NameOf(event.node);
@@ -84,7 +89,7 @@ std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEv
     case EventKind::kKill:
       return EndWantedFencings(trace, Only(event.node), node + " lost power first");
     case EventKind::kUnresponsive:
-      return node + " kills its unresponsive " + event.As<ev::Unresponsive>().program;
+      return node + " kills " + event.As<ev::Unresponsive>().program + ", which is not responding";
     case EventKind::kBoot:
       return node + " boots";
     case EventKind::kStart:
@@ -124,7 +129,7 @@ std::string PacemakerStory::TakeEvent(const ClusterTrace& trace, const ClusterEv
     }
     case EventKind::kOperationFails: {
       const auto& [operation, instance, result, id] = event.As<ev::OperationFails>();
-      return fmt::format("the {} operation of {} on {} returns: {}", operation, instance, node,
+      return fmt::format("the {} operation of {} on {} fails: {}", operation, instance, node,
                          result);
     }
     default:

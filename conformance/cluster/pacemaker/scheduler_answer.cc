@@ -355,11 +355,12 @@ SchedulerAnswer::Lasting SchedulerAnswer::WhyCleanupIsNeeded(const std::string& 
         (response == "standby" && online_.at(node).Get("standby_onfail") == "true"))
       return {"it failed with on-fail=" + response};
     if (IsHardError(failure->Get("exitcode"), failure->Get("interval")) && !Excludes(id, node))
-      return {"its " + operation + " operation returned: " + failure->Get("exitstatus"), true};
+      return {"its " + operation + " operation returned \"" + failure->Get("exitstatus") + "\"",
+              true};
   }
   const std::string setting = ReachedThreshold(path, node);
   if (setting.empty() || Excludes(id, node)) return {};
-  return {WithId("its fail count bans it", setting), true};
+  return {WithId("its fail count has reached the limit", setting), true};
 }
 
 SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOtherResources(const Path& path,
@@ -399,7 +400,7 @@ SchedulerAnswer::StopReason SchedulerAnswer::ReasonInOtherResources(const Path& 
             one.Get("id")};
   }
   if (const std::string opt_in = LacksLocation(path, node); !opt_in.empty() && !promoted)
-    return {"no constraint allows it", opt_in};
+    return {"no location constraint allows it to run", opt_in};
   return {"the cause is unknown", {}};
 }
 
@@ -419,7 +420,7 @@ std::string SchedulerAnswer::WhyStopped(const std::string& id, bool promoted) co
   for (const auto& [reason, names] : nodes)
     AddListed(text, WithId(reason.first + " on " + names, reason.second));
   for (const XmlElement* const node : status_.All("node", "unclean", "true"))
-    AddListed(text, node->Get("name") + " is not fenced");
+    AddListed(text, node->Get("name") + " has not been fenced");
   return text;
 }
 

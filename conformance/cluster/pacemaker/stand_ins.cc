@@ -283,8 +283,8 @@ std::vector<std::string> NotesOnReplacing(const ClusterPlan& plan) {
   if (const auto device = std::ranges::find_if(plan.resources, is_in_its_node);
       device != plan.resources.end()) {
     notes.push_back(fmt::format(
-        "simulated fence devices respond even if their node is dead; if a device loses power "
-        "together with its node, say so in a plan with `resources: {{{}: {{host: NODE}}}}`",
+        "simulated fence devices respond even if their node is dead; to model a device that loses "
+        "power together with its node, use a plan with `resources: {{{}: {{host: NODE}}}}`",
         device->id));
   }
   return notes;
@@ -304,9 +304,9 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
       if (!ValueInSets(element, "instance_attributes", name).empty()) return;
     }
     notes.push_back(
-        fmt::format("{}:{}: {} has no pcmk_host_list, so the simulation lets it fence any node; a "
-                    "real device that controls only one machine would always fence that machine, "
-                    "whichever node was requested",
+        fmt::format("{}:{}: {} has no pcmk_host_list, so the simulation lets it fence any node; if "
+                    "the real device controls only one machine, it fences that machine no matter "
+                    "which node pacemaker asks for",
                     cib.file, element.line, device->id));
   });
   std::vector<std::string> assumed;
@@ -320,8 +320,8 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
   }
   if (!assumed.empty()) {
     notes.push_back("the promotion scores of " + Few(assumed, 5) +
-                    " are assumed, so your cluster may promote other nodes; to use your own, set "
-                    "`scores` in a plan");
+                    " are guessed, so your cluster may promote different nodes; to specify the "
+                    "scores, set `scores` in a plan");
   }
   if (std::ranges::any_of(plan.resources,
                           [](auto& one) { return MethodOfFenceAgent(one.agent) == "storage"; })) {
@@ -332,16 +332,17 @@ std::vector<std::string> NotesOnStandIns(const Cib& cib, const ClusterPlan& plan
   }
   if (const auto rules = cib.root.All("expression", "attribute", "#is_dc"); !rules.empty()) {
     notes.push_back(
-        fmt::format("{}:{}: a rule depends on which node is the DC, which may differ in your "
-                    "cluster; to choose the DC, set `first` in a plan",
+        fmt::format("{}:{}: a rule depends on which node is the DC, and your cluster may elect a "
+                    "different one; to choose the DC, set `first` in a plan",
                     cib.file, rules[0]->line));
   }
   const XmlElement* const alerts = cib.root.Child("configuration")->Child("alerts");
   if (alerts != nullptr && !alerts->children.empty())
     notes.emplace_back("the CIB's alerts are ignored");
   for (const CibNode& node : StaleNodesOf(plan, cib)) {
-    notes.push_back(fmt::format("{}:{}: corosync has no node {}, so pacemaker treats it as lost",
-                                cib.file, node.line, node.name));
+    notes.push_back(fmt::format(
+        "{}:{}: the node {} is not in corosync's nodelist, so pacemaker treats it as lost",
+        cib.file, node.line, node.name));
   }
   return notes;
 }

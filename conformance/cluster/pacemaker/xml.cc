@@ -46,7 +46,7 @@ void BeginElement(void* data, const char* name, const char** attributes) {
   auto& reader = *static_cast<XmlReader*>(data);
   if (reader.open.size() > kDeepestElement)
     reader.Refuse("elements are nested more than 100 levels deep");
-  if (++reader.elements > kMostElements) reader.Refuse("more than 200000 elements");
+  if (++reader.elements > kMostElements) reader.Refuse("the file has more than 200000 elements");
   XmlElement& element = reader.open.emplace_back(XmlElement{name});
   element.line = CurrentLine(reader.parser);
   for (; *attributes != nullptr; attributes += 2)

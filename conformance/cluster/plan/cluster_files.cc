@@ -149,7 +149,7 @@ ErrorOr<ClusterFiles> ReadDirectory(const std::string& path) {
   if (error) return Error(error.message());
   if (!closed.empty() && !choice.files().contains(ClusterFileKind::kCib))
     choice.SaveIfBestOfItsKind(ClusterFileKind::kCib,
-                               {closed, Error("cannot be read, and may contain the CIB")});
+                               {closed, Error("may contain the CIB, but cannot be read")});
   return choice.files();
 }
 
@@ -348,7 +348,7 @@ bool NeedsConversion(std::string_view bytes) {
 std::string NoteOnConversion(const std::string& name) {
   return name +
          ": corosync itself would reject or misread this file, so cmapsim uses a converted copy; "
-         "save it as UTF-8 with LF line endings and no byte order mark";
+         "save the file as UTF-8 with LF line endings and no byte order mark";
 }
 
 ErrorOr<std::string> ReadConfigurationWithNotes(const std::string& path,

@@ -139,7 +139,7 @@ TEST(ClusterFiles, GiveSbdTheTimeoutsOfItsDisk) {
   };
   EXPECT_EQ(with("Timeout (watchdog) : 60\r\nTimeout (msgwait)  : 130\r\n"), "60 130");
   EXPECT_EQ(with("sbd: not found\n"), " 10?");
-  EXPECT_NE(with("", "SBD_X=" + std::string(40'000, 'x')).find("at most 32 KiB"),
+  EXPECT_NE(with("", "SBD_X=" + std::string(40'000, 'x')).find("the limit is 32 KiB"),
             std::string::npos);
 }
 

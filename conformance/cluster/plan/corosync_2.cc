@@ -126,8 +126,8 @@ std::string NoteOnCorosync2(const std::string& text) {
   std::string note;
   if (AsCorosync3(text)) {
     note = fmt::format(
-        "is a corosync 2 configuration, so cmapsim runs an equivalent one with knet{}; the timing "
-        "may differ slightly",
+        "is a corosync 2 configuration, so cmapsim converts it to an equivalent one that uses "
+        "knet{}; the timing may differ slightly",
         keys["totem.token"].empty() ? " and the old default for `token`" : "");
     if (keys.contains("totem.interface.1.bindnetaddr") &&
         !HasSetting(file, {"ring1_addr", "memberaddr"}))
@@ -139,9 +139,9 @@ std::string NoteOnCorosync2(const std::string& text) {
                          (HasSetting(file, {"rrp_mode", "ringnumber", "bindnetaddr"}) ||
                           (lacks_names && keys["totem.transport"].starts_with("udp")));
   if (!looks_old || !keys["totem.token"].empty()) return note;
-  return "may be a corosync 2 configuration, but runs with corosync 3's default `token` of 3000; "
-         "if it is for corosync 2, add `token: 1000` to its `totem` section, or the results for "
-         "pauses and cuts may be wrong";
+  return "may be a corosync 2 configuration, but cmapsim uses corosync 3's default `token` of 3000 "
+         "ms; if you run corosync 2, add `token: 1000` to the `totem` section, or the results for "
+         "pauses and network outages may be wrong";
 }
 
 }  // namespace cluster

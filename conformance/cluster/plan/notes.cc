@@ -18,8 +18,8 @@ inline namespace cluster {
 namespace {
 
 constexpr char kHealComesAtOnce[] =
-    " is undone immediately by the `heal` step; `after` counts from when the cluster formed, so "
-    "use `wait` to count from the previous step";
+    " is undone immediately by the `heal` step; `after` is relative to when the cluster formed, so "
+    "use `wait` for a delay after the previous step";
 
 // Follows which links are cut, as sim/cluster/init/links.cc does.
 class CutFollower {
@@ -118,7 +118,7 @@ void AddNotesOnUnusedStartFields(const ClusterPlan& plan, std::vector<std::strin
     const PlannedNode& node = plan.nodes[static_cast<size_t>(i)];
     const bool has_own = !node.programs.empty() || !node.corosync.empty() || node.build != 0;
     if (has_own && (node.later || !node.listed) && !Has(started, i))
-      notes.push_back("the fields of " + node.name + " have no effect: no step starts it");
+      notes.push_back("the fields of " + node.name + " have no effect: no step starts that node");
   }
   if (plan.boot != kUsualBoot && plan.sbd.empty() && plan.watchdog == 0 && !plan.has_commands() &&
       !plan.HasStep(Verb::kReset))
@@ -165,9 +165,9 @@ std::vector<std::string> NotesOnSettings(
     if (IsInObsoleteSection(setting.key)) {
       note += setting.key + " has no effect: only corosync 1 reads that section; remove it";
     } else if (NameOfSetting(meant) == NameOfSetting(setting.key)) {
-      note += setting.key + " is in the wrong section, and has no effect; expected " + meant;
+      note += setting.key + " has no effect, because it is in the wrong section; use " + meant;
     } else {
-      note += "corosync does not know the setting " + setting.key;
+      note += "unknown corosync setting " + setting.key;
       if (!meant.empty()) note += "; did you mean " + meant + "?";
     }
   }
@@ -206,7 +206,8 @@ std::vector<std::string> NotesOnNodelist(const ClusterPlan& plan, const PlanSour
     };
     if (step.has(StepRow::kListsNodes)) {
       note(step.nodes & ~unlisted,
-           " is already in the nodelist; give it `listed: false` to leave it out at the start");
+           " is already in the nodelist; declare it with `listed: false` to omit it from the "
+           "initial nodelist");
     }
     if (step.has(StepRow::kStartsDaemon) && step.nodes != plan.all()) {
       note(step.nodes & unlisted,
@@ -269,10 +270,10 @@ std::vector<std::string> NotesOnRun(const ClusterPlan& plan, const PlanSource& s
     const std::string place = source.Place(source.steps[step]);
     const std::string_view name = plan.steps[step].row().name();
     if (missed != nullptr) {
-      AddIfNew(
-          fmt::format("{}the phase in `when` was not reached, so this {} step ran after a timeout",
-                      place, name),
-          notes);
+      AddIfNew(fmt::format("{}this {} step timed out waiting for the phase that `when` specifies, "
+                           "and ran anyway",
+                           place, name),
+               notes);
     } else if (!HasEffectInOtherRound(plan, source, step, idle)) {
       AddIfNew(fmt::format("{}{}this {} step has no effect: {}", place,
                            none->is_partial ? "part of " : "", name, none->why),
@@ -303,7 +304,8 @@ std::set<int> LinesOfMissedSteps(const ClusterPlan& plan, const PlanSource& sour
 std::string ErrorOfMissedSteps(const std::set<int>& lines, const PlanSource& source) {
   if (lines.empty()) return {};
   return fmt::format(
-      "{}: a step did not happen as planned (line{} {}); fix it, or mark it `optional: true`",
+      "{}: a step did not run as planned (line{} {}); fix the step, or mark it with `optional: "
+      "true`",
       source.file, lines.size() == 1 ? "" : "s", fmt::join(lines, ", "));
 }
 

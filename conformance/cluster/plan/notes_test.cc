@@ -38,9 +38,9 @@ std::string NotesOn(const std::string& text) {
 
 TEST(ClusterNotes, NameStepsThatMistakeTheNodelist) {
   EXPECT_EQ(NotesOn("steps:\n- remove: b\n- start: all\n- add: b\n- start: b"), "");
-  EXPECT_EQ(
-      NotesOn("steps:\n- add: b"),
-      "p:4: b is already in the nodelist; give it `listed: false` to leave it out at the start\n");
+  EXPECT_EQ(NotesOn("steps:\n- add: b"),
+            "p:4: b is already in the nodelist; declare it with `listed: false` to omit it from "
+            "the initial nodelist\n");
   EXPECT_EQ(NotesOn("steps:\n- remove: b\n- start: [a, b]"),
             "p:5: b is not in the nodelist, so it does not start; use the `add` step\n");
 }
@@ -84,12 +84,12 @@ TEST(ClusterSettings, MayBeTextsMapsOrDotted) {
 }
 
 TEST(ClusterSettings, GetANoteIfCorosyncWillIgnoreThem) {
-  EXPECT_EQ(NotesOn("corosync: |\n  totem {\n    newer: 1\n    tokn: 1\n    two_node: 1\n  }"),
-            "p:6: corosync does not know the setting totem.tokn; did you mean totem.token?\n"
-            "p:7: totem.two_node is in the wrong section, and has no effect; expected "
-            "quorum.two_node\n");
+  EXPECT_EQ(
+      NotesOn("corosync: |\n  totem {\n    newer: 1\n    tokn: 1\n    two_node: 1\n  }"),
+      "p:6: unknown corosync setting totem.tokn; did you mean totem.token?\np:7: totem.two_node "
+      "has no effect, because it is in the wrong section; use quorum.two_node\n");
   EXPECT_EQ(NotesOn("steps:\n  - reload: {totm.token: 1}"),
-            "p:4: totm.token is in the wrong section, and has no effect; expected totem.token\n");
+            "p:4: totm.token has no effect, because it is in the wrong section; use totem.token\n");
 }
 
 TEST(ClusterCuts, AListOfListsIsAPartition) {
@@ -141,7 +141,7 @@ TEST(ClusterNotes, NameFieldsThatNothingUses) {
             "p: `first` has no effect: it lists every node that starts with the cluster\n");
   EXPECT_TRUE(NotesOn("boot: 5s\nsteps: [{kill: a}]").starts_with("p: `boot` has no effect"));
   EXPECT_EQ(NotesOn("hosts: [{name: h, later: true, programs: x}]"),
-            "p: the fields of h have no effect: no step starts it\n");
+            "p: the fields of h have no effect: no step starts that node\n");
   for (const std::string right :
        {"first: a", "boot: 5s\nsteps: [{reset: a}]", "boot: 5s\nwatchdog: 9s",
         "hosts: [{name: h, later: true, programs: x}]\nsteps: [{start: h}]"}) {
@@ -151,8 +151,7 @@ TEST(ClusterNotes, NameFieldsThatNothingUses) {
 
 TEST(ClusterNotes, NameSettingsThatSbdIgnores) {
   EXPECT_EQ(NotesOn("sbd:\n  SBD_DELAY_START: 1\n  SBD_WATCHDOG_TIMOUT: 30"),
-            "p:5: sbd does not know the variable SBD_WATCHDOG_TIMOUT; did you mean "
-            "SBD_WATCHDOG_TIMEOUT?\n");
+            "p:5: unknown sbd variable SBD_WATCHDOG_TIMOUT; did you mean SBD_WATCHDOG_TIMEOUT?\n");
   EXPECT_TRUE(NotesOn("sbd: {msgwait: 40}").starts_with("p:3: `msgwait` and `watchdog` have no"));
   EXPECT_EQ(NotesOn("sbd: {msgwait: 40, SBD_DEVICE: /dev/sdb}"), "");
 }

@@ -44,7 +44,7 @@ NodeSet ReadNodeSet(const ClusterPlan& plan, const YamlNode& node, NodeSet among
     for (const YamlNode& child : node.children) set |= ReadNodeSet(plan, child, among);
     return set;
   }
-  const std::string_view word = ReadScalar(node, "a node's name, a list of names, or all");
+  const std::string_view word = ReadScalar(node, "a node name, a list of node names, or `all`");
   if (word == "all") return among;
   std::vector<std::string_view> names;
   for (const PlannedNode& planned : plan.nodes) names.push_back(planned.name);

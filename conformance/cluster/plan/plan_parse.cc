@@ -131,15 +131,16 @@ class ClusterReader {
     }
     const std::vector<YamlNode>& names = ReadList(node, "a number, or a list of names");
     if (names.size() == 1 && ParseNumber<uint32_t>(names[0].text)) {
-      Fail(node, "this list defines a single node named " + names[0].text + "; write `nodes: " +
-                     names[0].text + "` for that number of nodes, or list their names");
+      Fail(node, "this list defines a single node named " + names[0].text +
+                     "; to get that many nodes, write `nodes: " + names[0].text +
+                     "` without brackets, or list their names");
     }
     for (const YamlNode& child : names) ReadNode(child, true);
     const auto waits = [](const PlannedNode& one) { return one.later || !one.listed; };
     if (std::ranges::all_of(plan_.nodes, waits)) {
       Fail(node,
-           "no node starts with the cluster; at least one must have neither `later: true` nor "
-           "`listed: false`");
+           "no node starts at the beginning of the run; remove `later: true` and `listed: false` "
+           "from at least one node");
     }
   }
 
@@ -276,13 +277,13 @@ class ClusterReader {
     step.one_way = map["from"] != nullptr;
     if (step.others != 0 && step.nodes == 0)
       Fail(*map[step.one_way ? "from" : "and"],
-           "this names only one end of the links; name the other end with `on`");
+           "this step specifies only one end of the links; specify the other end with `on`");
     if (step.is_partition()) ReadParts(value, step);
     if (step.nodes != plan_.all() || step.others != 0 || !step.parts.empty()) return;
     if (step.is_partition() && step.ring < 0 && value.text != "all") {
       Fail(value,
-           "this cut leaves no node on the other side; name fewer nodes, list the partitions as in "
-           "[[a], [b]], or write `all` to cut every link");
+           "this cut puts all nodes in the same partition; list fewer nodes, list several "
+           "partitions as in `[[a], [b]]`, or write `all` to cut every link");
     }
     step.nodes = 0;
   }

@@ -91,8 +91,8 @@ class SectionsReader {
     if (meant.empty() || value.empty()) meant = "totem.token";
     FailAt(node, name,
            "the setting " + Quoted(name) +
-               " is outside any section, where corosync ignores it; expected something like `" +
-               meant + ": " + (value.empty() ? "5000" : value) + "`");
+               " is not in a section, so corosync would ignore it; write something like `" + meant +
+               ": " + (value.empty() ? "5000" : value) + "`");
   }
 
   void Add(const YamlNode& node, const SectionPath& path) {
@@ -114,8 +114,8 @@ class SectionsReader {
   [[nodiscard]] std::string LineFor(const SectionPath& path, const std::string& name,
                                     const YamlNode& node) const {
     if (IsNull(node) && !(may_remove_ && node.text == kRemovedValue))
-      FailExpected(node,
-                   "a value for " + Quoted(name) + (may_remove_ ? ", or null to remove it" : ""));
+      FailExpected(node, "a value for " + Quoted(name) +
+                             (may_remove_ ? ", or `null` to remove the setting" : ""));
     std::string value = node.text;
     for (const YamlNode& word : node.children) value += (value.empty() ? "" : " ") + word.text;
     if (value.find_first_of("{}\n") != value.npos) {

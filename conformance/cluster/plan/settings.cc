@@ -175,7 +175,7 @@ ClusterRules RulesOf(const ClusterPlan& plan, std::string_view configuration) {
   if (has("two_node") && nodes == 2)
     rules.may_split = "two_node relies on fencing to resolve a split brain";
   if (has("last_man_standing") && !rules.waits_for_all) {
-    rules.may_split = "votequorum(5) requires wait_for_all with last_man_standing";
+    rules.may_split = "last_man_standing is set without wait_for_all, contrary to votequorum(5)";
   }
   if (expects || by_hand) rules.may_split = "the plan changes the expected votes";
   // The nodelist may have nodes that are no machines of the plan.

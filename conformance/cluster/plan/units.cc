@@ -29,7 +29,8 @@ std::string ReadCalls(const YamlNode& node) {
     if (const auto parsed = ParseCalls(text); !parsed) Fail(one, parsed.error());
     calls += (calls.empty() ? "" : "\n") + text;
   }
-  if (calls.size() > kLongestText) FailExpected(node, "calls of at most 65536 bytes");
+  if (calls.size() > kLongestText)
+    FailExpected(node, "a list of calls that is at most 65536 bytes long");
   return calls;
 }
 
@@ -73,9 +74,10 @@ Nanos ReadInstant(const YamlNode& node, PlanReading& reading) {
   const Nanos instant = ReadTime(node);
   if (instant < reading.earliest) {
     Fail(node,
-         "this time is earlier than the previous step; it counts from when the cluster formed, so "
-         "it must be " +
-             FormatDuration(reading.earliest) + " or later (`wait` counts from the previous step)");
+         "this time is earlier than that of the previous step; times are relative to when the "
+         "cluster formed, so use " +
+             FormatDuration(reading.earliest) +
+             " or later, or use `wait` for a delay after the previous step");
   }
   return reading.earliest = instant;
 }
@@ -273,7 +275,7 @@ Unit<std::vector<std::string>> Releases() {
       std::string_view version = text;
       if (TakeTo(version, " ") != "corosync" || !IsVersion(version))
         Fail(place,
-             Quoted(text) + " is not a valid release; expected a value such as corosync 3.1.7");
+             Quoted(text) + " is not a valid release; expected a value such as `corosync 3.1.7`");
       versions.emplace_back(version);
     }
     return versions;

@@ -33,8 +33,9 @@ std::string LineOfSearch(const RecordedTarget& results) {
        : finding.repeats.on_build.showing > 0   ? rare
                                                 : once);
   }
-  if (shared > 0) line += "; the reference also has " + Count(shared, "finding");
-  if (rare > 0) line += "; " + Count(rare, "rare finding") + " did not recur often enough to count";
+  if (shared > 0) line += "; " + Count(shared, "finding") + " also occurred on the reference build";
+  if (rare > 0)
+    line += "; " + Count(rare, "rare finding") + " did not recur often enough to be counted";
   if (once > 0) line += "; " + Count(once, "rare finding") + " could not be reproduced";
   if (tally.partial > 0)
     line += "; the final state of " + Count(tally.partial, "run") + " is not judged";
@@ -44,7 +45,7 @@ std::string LineOfSearch(const RecordedTarget& results) {
   if (tally.lacks_reference) {
     line += tally.reference.empty() ? "; there is no reference build"
                                     : "; the reference build could not run one of the plans";
-    line += ", so a finding counts if it can be reproduced";
+    line += ", so every reproducible finding is counted";
   }
   return line;
 }
@@ -53,11 +54,12 @@ std::string LineOfSearch(const RecordedTarget& results) {
 std::string VerdictOfRepeats(const ClusterFinding& finding) {
   const auto& [own, reference] = finding.repeats;
   if (finding.repeats.are_compared() && !finding.is_expected) {
-    return fmt::format("{}: reproduced in {} of {} variations, and in {} of {} on the reference",
-                       finding.counts()        ? "new"
-                       : reference.showing > 0 ? "also in the reference"
-                                               : "rare",
-                       own.showing, own.runs, reference.showing, reference.runs);
+    return fmt::format(
+        "{}: reproduced in {} of {} variations of the plan, and in {} of {} on the reference build",
+        finding.counts()        ? "new"
+        : reference.showing > 0 ? "not new"
+                                : "rare",
+        own.showing, own.runs, reference.showing, reference.runs);
   }
   if (!finding.is_by_chance) return {};
   return fmt::format(
@@ -202,7 +204,7 @@ std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results) {
   std::vector<std::string> lines;
   if (results.scope.clause_glob == "*") return lines;
   for (const auto& [clause, runs] : results.clusters.clauses) {
-    lines.push_back(fmt::format("{}: broken in {} of {}",
+    lines.push_back(fmt::format("{}: violated in {} of {}",
                                 SelectedId(clause, results.scope.clause_glob), runs.failing,
                                 Count(runs.judged, "run")));
     if (runs.judged < results.cases)
@@ -213,7 +215,7 @@ std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results) {
 }
 
 std::string PromiseOf(const ClusterFinding& finding) {
-  return "the shipped plan " + finding.written_plan + " says: " + finding.promise;
+  return "description of the shipped plan " + finding.written_plan + ": " + finding.promise;
 }
 
 std::string FormatClusterFindings(const RecordedTarget& results, bool verbose) {

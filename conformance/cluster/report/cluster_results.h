@@ -41,7 +41,7 @@ bool AddOmissionsOfWrittenPlan(const std::string& name, const ClusterTrace& trac
 // The JUnit XML of the search, with a test case for each clause. `results` must be Concluded.
 [[nodiscard]] std::string SuiteOfClusters(const RecordedTarget& results);
 
-// With --clause, a line for each clause: "members.prompt: broken in 0 of 9 runs".
+// With --clause, a line for each clause: "members.prompt: violated in 0 of 9 runs".
 [[nodiscard]] std::vector<std::string> FormatSelectedClauses(const RecordedTarget& results);
 // Names the written plan that is the finding's example, and what it promises.
 [[nodiscard]] std::string PromiseOf(const ClusterFinding& finding);

@@ -38,9 +38,9 @@ TEST(OutcomeOfClusters, KeepsTheVerdictOfTheShardThatBlamesTheBuild) {
   results.clusters.Add(finding);
   results.clusters.Add(finding);
   EXPECT_EQ(OutcomeOfClusters(results).line,
-            "nothing new found in 0 runs; the reference also has 1 finding");
+            "nothing new found in 0 runs; 1 finding also occurred on the reference build");
   EXPECT_NE(FormatClusterFindings(results).find(
-                "also in the reference: reproduced in 5 of 24 variations, and in 3 of 24"),
+                "not new: reproduced in 5 of 24 variations of the plan, and in 3 of 24"),
             std::string::npos);
   finding.rank = 9;
   finding.repeats.on_build.showing = 24;

@@ -159,12 +159,13 @@ std::string FormatBothCounts(const RecordedTarget& build, const RecordedTarget& 
   bool differ = false;
   const auto add = [&](std::string_view name, const RepeatedRuns& own, const RepeatedRuns& other) {
     differ = differ || own.Exceed(other) || other.Exceed(own);
-    text += fmt::format("{}: in {} of {}, and in {} of {} on the reference: {} (p = {:.2g})\n",
-                        name, own.showing, Count(own.runs, "run"), other.showing, other.runs,
-                        own.Exceed(other)   ? "more often"
-                        : other.Exceed(own) ? "less often"
-                                            : "no significant difference",
-                        std::min(own.ChanceBeside(other), other.ChanceBeside(own)));
+    text +=
+        fmt::format("{}: in {} of {}, and in {} of {} on the reference build ({}, p = {:.2g})\n",
+                    name, own.showing, Count(own.runs, "run"), other.showing, other.runs,
+                    own.Exceed(other)   ? "more often"
+                    : other.Exceed(own) ? "less often"
+                                        : "no significant difference",
+                    std::min(own.ChanceBeside(other), other.ChanceBeside(own)));
   };
   for (const auto& [clause, ids] : clauses) {
     for (const std::string& id : ids) add(id, RunsWithId(build, id), RunsWithId(reference, id));
@@ -175,7 +176,7 @@ std::string FormatBothCounts(const RecordedTarget& build, const RecordedTarget& 
         {other.judged, other.failing});
   }
   if (clauses.empty()) {
-    text = fmt::format("findings: in 0 of {}, and in 0 of {} on the reference\n",
+    text = fmt::format("findings: in 0 of {}, and in 0 of {} on the reference build\n",
                        Count(build.cases, "run"), reference.cases);
   }
   if (differ) return text + "the builds differ\n";
@@ -192,7 +193,7 @@ void AddReferenceCounts(const RecordedTarget& reference, RecordedTarget& build) 
     if (RunsWithId(build, one.id).showing == 0) build.clusters.absent[one.id] = both(one.id);
   }
   const std::string why = WhyNotComplete(reference);
-  if (!why.empty() && build.problem.empty()) build.problem = "on the reference, " + why;
+  if (!why.empty() && build.problem.empty()) build.problem = "on the reference build, " + why;
 }
 
 }  // namespace report

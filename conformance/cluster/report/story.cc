@@ -36,7 +36,7 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     case EventKind::kStep:
       return event.As<ev::Step>().verb + ": " + event.As<ev::Step>().details;
     case EventKind::kMissed:
-      return "the next step timed out waiting for its phase";
+      return "the next step timed out waiting for the phase that its `when` specifies";
     case EventKind::kEnd:
       return EndText(event.As<ev::End>().status);
     case EventKind::kOutput:
@@ -53,7 +53,7 @@ std::string StoryOf(const ClusterTrace& trace, const ClusterEvent& event, bool v
     }
     case EventKind::kSize: {
       const auto [descriptors, shared, memory] = event.As<ev::Size>();
-      return fmt::format("{} descriptors, {} KiB shared", descriptors, shared >> 10) +
+      return fmt::format("{} descriptors, {} KiB of shared mappings", descriptors, shared >> 10) +
              (memory == 0 ? "" : fmt::format(", {} KiB of memory", memory >> 10));
     }
     case EventKind::kRefused:
@@ -99,8 +99,8 @@ std::string ClusterStory::Finish(const ClusterTrace& trace) {
     return fmt::format("{} {} {}\n", FormatSeconds(at - *formed_), trace.NameOf(node), line);
   };
   std::string text = is_overdue ? fit_(
-                                      "pacemaker is slow to become idle; until it is idle, times "
-                                      "count from when the nodes started\n")
+                                      "pacemaker has not become idle yet; until it does, the times "
+                                      "shown are relative to when the nodes started\n")
                                 : "";
   for (; told_ < trace.events.size(); ++told_) {
     const ClusterEvent& event = trace.events[told_];

@@ -63,8 +63,8 @@ std::string LineOfTools(const CorosyncBuild& build) {
     add(name, HasOwnLibrary(build, name));
   }
   if (own.empty())
-    return "tools and libraries: from this machine; to use a build's own, pass its directory to "
-           "--corosync\n";
+    return "tools and libraries: from this machine; to use those of a build, pass the build "
+           "directory to --corosync\n";
   if (others.empty()) return "tools and libraries: from the build\n";
   return "tools and libraries from the build: " + own + "; from this machine: " + others + "\n";
 }

@@ -68,8 +68,8 @@ ErrorOr<void> LoadFiles(std::vector<PlannedFile>& files, const WorldSpec& spec) 
   for (PlannedFile& file : files) {
     if (IsMachinesToChange(spec, file.path)) {
       return Error("files: " + file.path +
-                   " is in /tmp, the working directory or a --writable directory, so writing it "
-                   "would change this machine's files; use another path");
+                   " would be written to this machine's real file system; use a path outside /tmp, "
+                   "the working directory and any --writable directory");
     }
     if (file.from.empty()) continue;
     auto content = ReadFile(file.from);

@@ -76,8 +76,8 @@ ErrorOr<void> CheckRealAgents(const ClusterPlan& plan) {
                                      : "/usr/sbin/");
     if (IsFile(path) || std::ranges::count(plan.files, path, &PlannedFile::path) != 0) continue;
     return Error(
-        fmt::format("{} uses its real agent, but {} is missing; install the package {}, or add the "
-                    "agent to `files`",
+        fmt::format("{} is set to use its real agent, but {} is missing; install the package {}, "
+                    "or add the agent to `files`",
                     resource.id, path, kind == "stonith" ? "fence-agents" : "that provides it"));
   }
   return {};
@@ -260,8 +260,8 @@ std::vector<std::string> NotesOnRewriting(const ClusterPlan& plan, const Cib& ci
     };
     if ((*before)[resource.id] == (*after)[resource.id] || notes.size() == kMostNotes) continue;
     notes.push_back(
-        fmt::format("pacemaker treats {} differently with the stand-in agents, so its results may "
-                    "be wrong: it schedules {} instead of {}",
+        fmt::format("the results for {} may be wrong: with the stand-in agents, pacemaker "
+                    "schedules {}, but with the real agents it schedules {}",
                     resource.id, only_in(*after, *before), only_in(*before, *after)));
   }
   return notes;
@@ -357,8 +357,8 @@ ErrorOr<std::vector<std::string>> CheckPacemaker(const ClusterPlan& plan) {
     notes.insert(notes.end(), more.begin(), more.end());
   if (cib->needs_sbd && plan.sbd.empty() && !plan.refuses_sbd)
     notes.emplace_back(
-        "a command in `programs` seems to start sbd, so cmapsim does not start it; if that is "
-        "wrong, set `sbd: true`");
+        "cmapsim does not start sbd, because a command in `programs` seems to do that; to make "
+        "cmapsim start sbd, set `sbd: true`");
   if (const std::string own = cib->root.Get("validate-with");
       own.starts_with("pacemaker-") && own != schema) {
     notes.push_back(fmt::format(

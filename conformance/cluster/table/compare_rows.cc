@@ -66,7 +66,7 @@ void CompareRows(const RecordedTarget& before, const RecordedTarget& after, Comp
       add(old->worst_runs < old->runs && now.runs < old->runs ? kByChance : kFixed, "");
     } else if (old != nullptr && now.worst_runs == now.runs && now.runs > 1 &&
                was != Severity::kOk && 2 * old->worst_runs <= old->runs) {
-      add(kOutcomeChanged, "the row became worse: every run now has this verdict");
+      add(kOutcomeChanged, "the row became worse: this verdict now occurs in every run");
     } else if (old != nullptr && HasLongerOutage(now, *old)) {
       add(kOutcomeChanged, "the row became worse: the outage is longer");
     } else if (old != nullptr && HasLongerOutage(*old, now)) {

@@ -307,7 +307,8 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
         fmt::format("{} {} {}", fmt::join(ids, ", "), course[ids.size() == 1 ? 0 : 1], course[2]));
   }
   if (cluster.InSplitBrain() != 0)
-    sentences.push_back("split brain, quorate in different partitions: " + trace.NamesOf(quorate));
+    sentences.push_back("split brain: " + trace.NamesOf(quorate) +
+                        " are quorate in different partitions");
   std::vector<std::string> cleanups;
   for (const ClusterEvent& event : trace.events) {
     const auto* const left = NeededCleanupIn(event, rules);

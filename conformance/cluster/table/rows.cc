@@ -289,7 +289,8 @@ constexpr RowKind kRowKinds[] = {
      }},
     {RowKind::kLinksOfBusiestNode, "a link of {} is congested", Congest, kOnBadLink,
      RowRules::kBadLink,
-     "this matters only if backups or other bulk traffic use this link; if so, move that traffic"},
+     "this matters only if backups or other bulk traffic use this link; if so, move that traffic "
+     "to another network"},
     {RowKind::kBusiestNode, "{} returns behind a smaller MTU", ReturnWithSmallerMtu, kOnBadLink,
      RowRules::kBadLink,
      "this matters only if the nodes can have different MTUs; use the same MTU on all nodes"},

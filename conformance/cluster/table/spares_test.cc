@@ -76,7 +76,7 @@ TEST(Spares, CountPermanentScoresAndADlmWithoutFencing) {
       SparesWith("<node uname='a'/><node uname='b'>" + SetOf("instance", Pair("master-db", "-1")) +
                      "</node><node uname='c'/><node uname='d'/>",
                  "", "<master id='m'>" + Monitored("db") + "</master>");
-  EXPECT_THAT(scores, HasSubstr("b has the promotion score master-db=-1, which forbids"));
+  EXPECT_THAT(scores, HasSubstr("b has the promotion score master-db=-1 (which forbids"));
   EXPECT_THAT(scores, HasSubstr("db can be promoted only on a"));
   const std::string dlm =
       SparesWith("", "", Primitive("dlm", "", "class='ocf' provider='pacemaker' type='controld'"));

@@ -103,7 +103,7 @@ std::string RemarksAndAdviceLines(const FailureRow& row, std::vector<std::string
 
 // From the worst to the mildest. The first that names a clause counts.
 constexpr std::pair<std::string_view, std::string_view> kClausesInWords[] = {
-    {"resource.once", "a resource runs twice"},
+    {"resource.once", "a resource runs on too many nodes"},
     {"quorum.split", "the cluster has a split brain"},
     {"fencing.all-off", "all nodes are off"},
     {"fencing.loop", "a node is fenced repeatedly"},
@@ -114,9 +114,9 @@ constexpr std::pair<std::string_view, std::string_view> kClausesInWords[] = {
     {"program.*", "a program fails"},
     {"resource.outage", "the outage is too long"},
     {"resource.place", "a resource is on the wrong node"},
-    {"quorum.*", "quorum is wrong"},
-    {"members.*", "the membership is wrong or late"},
-    {"group.*", "group messaging is wrong"},
+    {"quorum.*", "the quorum state is wrong"},
+    {"members.*", "the membership is wrong or changes too slowly"},
+    {"group.*", "CPG messaging misbehaves"},
     {"command.*", "a command or an invariant fails"},
     {"run.*", "the run does not end"}};
 
@@ -256,8 +256,8 @@ std::string RowsOfRemedy(const FailureTable& table, const std::string& id) {
 std::string FormatTrial(const Remedy& remedy) {
   if (remedy.runs == 0) return "not tried" + (remedy.outcome.empty() ? "" : ": " + remedy.outcome);
   return (remedy.helps()                      ? "tried, and it helps: "
-          : remedy.failing_runs < remedy.runs ? "tried, and it is not enough: "
-                                              : "tried, and it does not help: ") +
+          : remedy.failing_runs < remedy.runs ? "tried, but it is not enough: "
+                                              : "tried, but it does not help: ") +
          remedy.outcome;
 }
 
@@ -294,7 +294,9 @@ std::string FormatRepeats(const FailureTable& table) {
   return fmt::format(
       "repeated {} with different timing ({}); each row shows its worst run{}", Count(rows, "row"),
       Count(runs, "extra run"),
-      has_short ? "; in some ok rows, the fenced node is not rebooted in the extra runs" : "");
+      has_short
+          ? "; for some rows with the verdict ok, the extra runs do not reboot the fenced node"
+          : "");
 }
 
 std::string LastLineOfTable(const FailureTable& table) {
@@ -304,7 +306,7 @@ std::string LastLineOfTable(const FailureTable& table) {
   };
   const bool has_none = rows.front().number == 0;
   if (has_none && rows.front().severity == Severity::kFinding)
-    return "the cluster has findings without any failure, so no failure was injected";
+    return "no failures were injected, because the run without failures already has findings";
   const std::string failures = Count(std::ssize(rows) - (has_none ? 1 : 0), "failure");
   std::string line = count(Severity::kFinding) > 0
                          ? fmt::format("findings in {} of {}", count(Severity::kFinding), failures)

@@ -97,9 +97,9 @@ class ClusterSteps {
     effects_.Finish();
     for (size_t i = 0; i < plan_.once.size(); ++i) {
       if (!has_existed_[i])
-        Note(kNoNode,
-             ev::NoEffect{-1, false,
-                          "the file " + plan_.once[i] + " from `once` was never seen on any node"});
+        Note(kNoNode, ev::NoEffect{-1, false,
+                                   "the file " + plan_.once[i] +
+                                       " is listed in `once`, but was never seen on any node"});
     }
     SwitchOff();
   }
@@ -531,7 +531,8 @@ class ClusterSteps {
       return RecordEndState();  // a command has just used the power
     for (const NodeSteps& node : nodes_) node.OfferStopIfDaemonHangs();
     constexpr char kReordered[] =
-        "the cluster did not recover, but `jitter` without `ordered: true` reorders packets";
+        "the cluster did not recover, possibly because `jitter` reorders packets unless `ordered: "
+        "true` is set";
     if (!comes_back && AnyLinkReorders(RunningNodes()))
       return Note(kNoNode, ev::Unjudged{kReordered});
     if (!comes_back) return Note(kNoNode, ev::Restless());

@@ -115,11 +115,11 @@ const char* WhyLinksWouldNotChange(const ClusterPlan& plan, const ClusterStep& s
     changes = changes || BehaviourOf(changed) != BehaviourOf(link);
   });
   if (changes) return nullptr;
-  if (!has_links) return "it names no link between two nodes";
-  if (step.verb == Verb::kCut) return "its links are already cut";
-  if (step.verb == Verb::kHeal) return "its links have no fault";
+  if (!has_links) return "it does not select any link between two nodes";
+  if (step.verb == Verb::kCut) return "the links are already cut";
+  if (step.verb == Verb::kHeal) return "the links are already healthy";
   return step.mtu_bytes >= kMtu ? "no packet exceeds 1500 bytes"
-                                : "its links already have that value";
+                                : "the links already have that setting";
 }
 
 void ChangeLinks(const ClusterPlan& plan, const ClusterStep& step) {
@@ -180,7 +180,7 @@ const char* WhyLinksExcuseInstability(NodeSet nodes) {
       if (from == to || !Has(nodes, from) || !Has(nodes, to)) continue;
       if (Has(ListedReachOf(from), to) &&
           (ListedReachOf(from) & nodes) != (ListedReachOf(to) & nodes)) {
-        return "some nodes reach each other only through others";
+        return "some nodes can reach a common peer, but not each other";
       }
       for (int ring = 0; ring < RingsOf(from, to); ++ring) {
         if (!IsUsable(from, to, ring)) continue;

@@ -47,7 +47,7 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
   const Nanos end = WorldTime() + step.duration;
   if (step.is_about_part()) return InjectIntoParts(step);
   if (is_reset_ && step.has(StepRow::kIsCommand)) {
-    Note(index_, ev::Remark{"is off, so the step does nothing there"});
+    Note(index_, ev::Remark{"is powered off, so the step is skipped on this node"});
     return Note(index_, ev::Kill());
   }
   switch (step.verb) {
@@ -91,7 +91,8 @@ void NodeSteps::Take(const ClusterStep& step, int number) {
     case Verb::kJoin:
     case Verb::kLeave:
       if (!runs())
-        return Note(index_, ev::Remark{"is not running corosync, so the step does nothing there"});
+        return Note(index_,
+                    ev::Remark{"is not running corosync, so the step is skipped on this node"});
       has_commands_ = true;
       return served_ ? group_members_.Take(step) : group_members_.Postpone(step);
     case Verb::kSay:

@@ -40,8 +40,9 @@ void StepEffects::Examine(const ClusterStep& step, int number) {
   }
   if (step.is_about_part()) return ExaminePart(step, number, nodes);
   if (step.has(StepRow::kSuspends) && step.duration == 0)
-    return RecordNoEffect(number, "its `for` is 0");
-  if (step.verb == Verb::kClock && step.jump == 0) return RecordNoEffect(number, "its `by` is 0");
+    return RecordNoEffect(number, "its duration (`for`) is 0");
+  if (step.verb == Verb::kClock && step.jump == 0)
+    return RecordNoEffect(number, "its clock offset (`by`) is 0");
   if (step.verb == Verb::kFreeze || step.verb == Verb::kClock || step.verb == Verb::kReload) {
     const bool reloads = step.verb == Verb::kReload;
     const std::string why = reloads ? "corosync is not running on " : "the power is off on ";
@@ -82,12 +83,15 @@ void StepEffects::ExamineSettings(int number, NodeSet nodes) const {
     const auto starts_something = [&](int i) {
       return Has(nodes, i) && At(i).WhyNoEffect({.verb = Verb::kStart}).empty();
     };
-    RecordNoEffect(number,
-                   "corosync is already running on " + NamesOf(running) +
-                       ", and keeps its settings and build; `stop` it first, or use `reload`",
-                   /*is_partial=*/plan_.Where(starts_something) != 0);
+    RecordNoEffect(
+        number,
+        "corosync is already running on " + NamesOf(running) +
+            ", so its settings and build do not change; add a `stop` step first, or use `reload`",
+        /*is_partial=*/plan_.Where(starts_something) != 0);
   } else if ((nodes & plan_.members()) == 0) {
-    RecordNoEffect(number, "a host has no corosync to configure", /*is_partial=*/true);
+    RecordNoEffect(number,
+                   "machines in `hosts` do not run corosync, so there is nothing to configure",
+                   /*is_partial=*/true);
   }
 }
 
@@ -148,11 +152,11 @@ void StepEffects::Finish() {
       if (plan_.sbd.empty() && !plan_.has_commands())
         RecordNoEffect(number, "neither sbd nor a command uses " + step.part);
     } else if (index < TheCluster().was_injected.size() && !TheCluster().was_injected[index]) {
-      RecordNoEffect(number,
-                     "no " + (step.operation.empty() ? "operation" : "`" + step.operation + "`") +
-                         " of " + step.part + " ran" +
-                         (step.nodes == 0 ? "" : " on " + NamesOf(step.nodes)) +
-                         " while the fault lasted");
+      RecordNoEffect(
+          number,
+          "no " + (step.operation.empty() ? "operation" : "`" + step.operation + "` operation") +
+              " of " + step.part + " ran" + (step.nodes == 0 ? "" : " on " + NamesOf(step.nodes)) +
+              " while the fault was active");
     }
   }
 }

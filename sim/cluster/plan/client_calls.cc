@@ -107,8 +107,9 @@ std::vector<std::string> CallFunctions() {
 }
 
 std::string_view ExpectedOfGroupName(std::string_view name) {
-  if (name == "cmapsim") return "a different name, because `talk` uses this group";
-  if (name.find_first_of(" \t\r\n") != name.npos) return "one word";
+  if (name == "cmapsim")
+    return "a different name, because this group is reserved for the `talk` traffic";
+  if (name.find_first_of(" \t\r\n") != name.npos) return "a name without whitespace";
   return name.size() < 128 ? "" : "at most 127 bytes";
 }
 

@@ -12,8 +12,8 @@
 
 STEP(Cut, "cut", kLinks, kJustifiesMembership | kCutsLinks, nodes, ENDS,
      "Separates these nodes from the others, replacing any earlier cuts. `[[a, b], [c], [d]]` "
-     "creates several partitions; any unlisted nodes form an additional one. With `and` or "
-     "`from`, the step cuts only the selected links, and earlier cuts remain.")
+     "creates several partitions, and any nodes that it omits form one more. With `and` or `from`, "
+     "the step cuts only the selected links, and earlier cuts remain.")
 STEP(Heal, "heal", kLinks, kJustifiesMembership | kRestoresLinks, nodes, ENDS,
      "Restores the links and network interfaces of these nodes.")
 STEP(Latency, "latency", kLinks, kIsFailure, duration, ON ENDS, "Sets the delay of each datagram.")
@@ -38,8 +38,8 @@ STEP(Stop, "stop", kDaemon, kIsFailure | kLeavesCleanly, nodes, ,
 STEP(KillCorosync, "kill_corosync", kDaemon, kIsFailure | kKillsDaemon, nodes, ,
      "Sends SIGKILL to corosync. The node and its other programs keep running.")
 STEP(KillProgram, "kill_program", kDaemon, kJustifiesFencing, program, ON,
-     "Sends SIGKILL to all processes of the Nth command in `programs`. The plan's top-level "
-     "programs are numbered first, followed by the node's own.")
+     "Sends SIGKILL to all processes of the Nth command in `programs`. The numbering starts with "
+     "the plan's top-level `programs` and continues with those of the node.")
 STEP(Start, "start", kMachine, kIsFailure | kStartsDaemon, nodes,
      MAY("corosync", sections) MAY("build", build),
      "Starts corosync if it is not running, and restarts programs that `kill_program` killed. "
@@ -49,11 +49,11 @@ STEP(Freeze, "freeze", kMachine, kIsFailure | kSuspends, nodes, NEEDS("for", dur
 STEP(Pause, "pause", kDaemon, kIsFailure | kSuspends, nodes, NEEDS("for", duration),
      "Suspends only corosync.")
 STEP(Clock, "clock", kMachine, kJustifiesFencing, nodes, NEEDS("by", jump),
-     "Shifts the node's wall clock, for example by `-1h`. Waits that are in progress are not "
-     "affected.")
+     "Shifts the node's wall clock, for example by `-1h`. Sleeps and timeouts that are already in "
+     "progress are not affected.")
 STEP(Reload, "reload", kDaemon, kReloadsSections, sections, ON,
-     "Adds the sections to `corosync.conf`, and then requests a cluster-wide reload on the first "
-     "running node. The value `null` removes a setting or a section.")
+     "Adds the sections to `corosync.conf`, and then makes the first running node request a "
+     "cluster-wide reload. The value `null` removes a setting or a section.")
 STEP(Rejoin, "rejoin", kDaemon, kNeedsTalk, nodes, MAY("by", by_cpg_leave),
      "Replaces the CPG test process. The old process is killed or leaves the group, and a new one "
      "joins.")
@@ -63,17 +63,17 @@ STEP(Run, "run", kMachine, kIsCommand, command, ON MAY("prints", prints) MAY("st
      "Runs a shell command, by default on the first node. `prints` is a string that the output "
      "must contain, and `status` is the expected exit status.")
 STEP(Add, "add", kNodelist, kIsFailure | kListsNodes, nodes, ,
-     "Adds these nodes to every nodelist, reloads the running nodes, and starts corosync on the "
-     "new ones.")
+     "Adds these nodes to every nodelist, reloads the configuration on the running nodes, and "
+     "starts corosync on the new nodes.")
 STEP(Remove, "remove", kNodelist, kIsFailure, nodes, ,
-     "Stops corosync on these nodes, removes them from every nodelist, and reloads the other "
-     "nodes.")
+     "Stops corosync on these nodes, removes them from every nodelist, and reloads the "
+     "configuration on the other nodes.")
 STEP(Call, "call", kDaemon, kIsCommand, calls, ON,
      "Calls functions of corosync's libraries from a new process, by default on the first node.")
 STEP(Reset, "reset", kMachine, kIsFailure, nodes, , "Cuts the node's power, and boots it again.")
 STEP(Fail, "fail", kPart, kJustifiesFencing, part, OF_PART,
-     "Crashes a resource once; its next monitor operation detects the crash. A fence device, a "
-     "disk or the given `operation` of a resource keeps failing until a `repair` step.")
+     "Crashes a resource once; its next monitor operation detects the crash. If the step names a "
+     "fence device, a disk or an `operation`, the failure persists until a `repair` step.")
 STEP(Hang, "hang", kPart, kJustifiesFencing, part, OF_PART,
      "Makes the operations of a resource or fence device hang. For a disk, reads and writes hang.")
 STEP(Slow, "slow", kPart, kJustifiesFencing, part, OF_PART NEEDS("by", duration),
@@ -84,14 +84,16 @@ STEP(Join, "join", kDaemon, kNeedsTalk | kChangesGroup, group, ON MAY("process",
      "with separate connections. Each process sends a message whenever the group changes.")
 STEP(Leave, "leave", kDaemon, kNeedsTalk | kChangesGroup, group,
      ON MAY("process", process) MAY("by", by_cpg_finalize),
-     "Makes a process added by `join` leave this CPG group. The process stays in its other groups.")
+     "Removes a test process from a CPG group that it entered in a `join` step. The process stays "
+     "in its other groups.")
 STEP(Measure, "measure", kDaemon, 0, nodes, MAY("rounds", rounds),
      "Waits until the cluster has recovered, then records corosync's resource usage on these "
      "nodes for `daemon.growth`. With `rounds`, this step and all steps since the previous "
      "`measure` are executed N times.")
 STEP(BadReload, "bad_reload", kDaemon, 0, sections, ,
-     "Waits until the cluster has recovered, then reloads with sections that corosync must reject. "
-     "The step then restores the files, and `reload.keys` checks what the reload changed.")
+     "Waits until the cluster has recovered, then adds invalid sections to `corosync.conf` and "
+     "requests a reload, which corosync must reject. Afterwards the files are restored. The clause "
+     "`reload.keys` checks what the reload changed.")
 
 #undef ON
 #undef ENDS

@@ -50,8 +50,9 @@ int TakeNode(std::string_view& line, NodeNames names) {
 
 std::optional<ClusterEvent> EventOfScheduler(std::string_view line, NodeNames names) {
   if (SkipPast(line, ": No fencing will be done until there are resources"))
-    return ClusterEvent({},
-                        ev::FenceDeclined{"pacemaker manages no resource, as in maintenance mode"});
+    return ClusterEvent(
+        {}, ev::FenceDeclined{
+                "pacemaker is not managing any resources (for example, in maintenance mode)"});
   if (SkipPast(line, ": Fencing and resource management disabled due to lack of quorum"))
     return ClusterEvent({}, ev::FenceDeclined{"there is no quorum"});
   const int target = SkipPast(line, ": Cluster node ") ? TakeNode(line, names) : kNoNode;

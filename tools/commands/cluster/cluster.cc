@@ -71,7 +71,7 @@ void PrintKnownDefects(const std::vector<ev::Finding>& findings, const Builds& b
     if (const KnownDefect* const known =
             FindKnownDefect(CorosyncDefects(), finding.id, builds.version())) {
       Inform("cmapsim: " + finding.id +
-             " is a known defect of corosync (docs/corosync/findings.md): " + known->reason);
+             " is a known corosync defect (docs/corosync/findings.md): " + known->reason);
     }
     if (const std::string known = DefectOfPacemaker(finding.id); !known.empty())
       Inform("cmapsim: " + finding.id + " is " + known +
@@ -495,7 +495,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
       line.AddSubcommand("cluster", "Run a cluster of real corosync daemons and inject failures");
   cluster
       .AddOption("plan", takes::kPlanOrFiles, options->files,
-                 "The plan to run; - reads standard input. To generate the failure table instead, "
+                 "The plan to run, or - for standard input. To generate the failure table instead, "
                  "give a corosync.conf, a CIB and optionally sbd's settings, or a backup or report "
                  "that contains them")
       .Required();
@@ -505,11 +505,11 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
   cluster.AddFlag("--each-failure", options->table.each_failure,
                   "Generate the failure table for the plan's cluster instead of running its steps");
   cluster.AddFlag("--strict", options->table.strict,
-                  "Exit with 1 if a row of the table is down, degraded or unstable, unless the "
-                  "plan allows it. Exit with 2 if a setting or a part of a step has no effect");
+                  "Exit with 1 if a row of the failure table is down, degraded or unstable, unless "
+                  "the plan allows it. Exit with 2 if a setting or a part of a step has no effect");
   cluster.AddFlag("--margins", options->table.margins,
-                  "With the table, also find the longest node pause, the longest network outage "
-                  "and the slowest sbd disk that do not lead to fencing");
+                  "With the failure table, also measure how long a node pause, a network outage or "
+                  "an sbd disk delay can be before it leads to fencing");
   AddWritableOption(cluster);
   cluster
       .AddOption("--trace", takes::kPath, options->trace,
@@ -522,8 +522,8 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
       .OmitFromRerunCommand();
   cluster
       .AddFlag("-v", options->search.verbose,
-               "Also show the daemons' logs and the members of the CPG group. With the table, show "
-               "all rows in full, and the commands that replay them")
+               "Also show the daemons' logs and the members of the CPG group. With the failure "
+               "table, show all rows in full, and the commands that replay them")
       .OmitFromRerunCommand();
   AddDebugOptions(cluster, options->debug);
   cluster.SetFooter(

@@ -173,7 +173,7 @@ std::string FormatTablePage(const RecordedTarget& results) {
   page += HtmlOfRemedies(table) + HtmlElement("h2", "Failures") + HtmlOfRows(table);
   if (!table.margins.empty()) page += HtmlElement("h2", "Margins");
   for (const Margin& margin : table.margins) page += HtmlElement("p", FormatMargin(margin));
-  page += HtmlElement("h2", "What was simulated, and therefore not tested") +
+  page += HtmlElement("h2", "Simulated parts, which were not tested") +
           HtmlElement("p", "The machines, their network, disks and watchdogs are simulated.");
   for (const std::string& note : table.notes) page += HtmlElement("p", note);
   page += HtmlElement("h2", "The worst run of each row") + std::string(PictureKey());

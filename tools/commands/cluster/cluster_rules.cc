@@ -14,11 +14,14 @@ void AddRulesOfCluster(CommandLine& line) {
   line.Excludes(
       {"--gdb", "--core"}, {kTableOfFailures, kSeveralRuns},
       "only a single run can be debugged; give a plan, and omit --runs, --for and --shard");
-  line.Excludes({"--reference"}, {kTableOfFailures}, "it compares repeated runs of a single plan");
-  line.Needs({"--reference"}, {kSeveralRuns},
-             "it compares how often each finding occurs; add --runs=N, such as --runs=24");
+  line.Excludes({"--reference"}, {kTableOfFailures},
+                "builds can be compared only on repeated runs of a single plan");
+  line.Needs(
+      {"--reference"}, {kSeveralRuns},
+      "the builds are compared by how often each finding occurs; add --runs=N, such as --runs=24");
   line.Excludes({"--shard", "--trace", "--world-log", "-v"}, {"--reference"},
-                "all runs are made on both builds, and only their findings are counted");
+                "the comparison performs every run on both builds, and reports only how often each "
+                "finding occurs");
   line.Excludes({"--real-time"}, {kTableOfFailures}, "only a single plan can run in real time");
   line.Excludes({"--gdb", "--core", "--world-log"}, {"--real-time"},
                 "this option needs the simulator");
@@ -29,8 +32,8 @@ void AddRulesOfCluster(CommandLine& line) {
   line.Needs({"--jobs", "--for"}, {kSeveralRuns, kTableOfFailures}, "the plan runs only once");
   line.Needs({"--findings"}, {kSeveralRuns, kTableOfFailures},
              "a single run saves no findings; use --trace to save its events");
-  line.Excludes({"-v"}, {kSeveralRealRuns}, "only their findings are counted");
-  line.Excludes({"-v"}, {"--format=json", "--format=junit"}, "it affects only the text format");
+  line.Excludes({"-v"}, {kSeveralRealRuns}, "these runs report only how often each finding occurs");
+  line.Excludes({"-v"}, {"--format=json", "--format=junit"}, "-v affects only the text format");
 }
 
 }  // namespace
@@ -48,8 +51,7 @@ void AddClusterRules(CommandLine& line) {
         .OnlyNote();
   }
   if (is_for(kFuzzClusters))
-    line.Needs({"--faults"}, {"file"},
-               "it selects the faults that are added after your plan's steps");
+    line.Needs({"--faults"}, {"file"}, "the selected faults are appended to the steps of a plan");
   if (is_for(kCheckClusters)) {
     line.Excludes({"--reference"}, {"--bisect=mended"},
                   "this bisection must count all findings, including those that the reference "

@@ -38,7 +38,7 @@ std::string ExplanationsOf(const ClusterTally& tally, const std::string& version
   for (const ClusterFinding& finding : tally.findings) {
     text += fmt::format("\n{} ({}): {}\n", finding.id, Count(finding.runs, "row"), finding.detail);
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
-      text += "  a known defect of corosync (docs/corosync/findings.md): " + known->reason + "\n";
+      text += "  a known corosync defect (docs/corosync/findings.md): " + known->reason + "\n";
   }
   return text;
 }
@@ -65,8 +65,8 @@ std::string DetailsOf(const SavedRun& run, const Builds& builds) {
 
 std::string NoteOnAssumedTimes(const ClusterPlan& plan) {
   return fmt::format(
-      "the agents are simulated; the times assume {} for each start, stop and promotion, {} for "
-      "power fencing, and {}",
+      "the resource and fence agents are simulated; the times shown assume {} for each start, stop "
+      "and promotion, {} for power fencing, and {}",
       FormatTenths(kStandInTime), FormatTenths(kPowerSwitchTime),
       plan.boot == kNeverBoots ? "that nodes do not reboot"
                                : FormatTenths(plan.boot) + " for a boot");
@@ -77,8 +77,8 @@ std::string NoteOnProxmox(const ClusterPlan& plan) {
   const std::string path = std::filesystem::path(plan.configuration)
                                .lexically_proximate(std::filesystem::current_path(error));
   return fmt::format(
-      "this looks like Proxmox VE, so cmapsim assumes that you use HA, and gives each node a "
-      "watchdog; if you do not use HA, run:\n  printf %s {} | {} cluster --each-failure -",
+      "this looks like a Proxmox VE cluster, so cmapsim gives each node a watchdog, assuming that "
+      "you use HA; if you do not use HA, run:\n  printf %s {} | {} cluster --each-failure -",
       ShellWord("{cmapsim: 1, talk: none, configuration: " +
                 FormatScalar(path.starts_with("..") ? plan.configuration : path) + "}"),
       OwnCommand());

@@ -35,8 +35,9 @@ inline namespace tools {
 namespace {
 
 constexpr char kExpectedFiles[] =
-    "; expected one plan, or a corosync.conf and optionally a CIB (from `cibadmin -Q`), sbd's "
-    "settings and the output of `sbd dump`, or an archive of these files";
+    "; expected either a single plan, or your cluster's files (separately or in an archive): "
+    "corosync.conf, and optionally a CIB (from `cibadmin -Q`), sbd's settings and the output of "
+    "`sbd dump`";
 
 ErrorOr<ClusterFiles> ClusterFilesAt(const std::string& path) {
   if (IsPacked(path)) {
@@ -108,7 +109,7 @@ std::string NoteOnMsgwait(const ClusterPlan& plan, bool lacks_plan) {
   return fmt::format(
       "sbd's msgwait is assumed to be {} s; to use your own value, {}", plan.OfSbd(kSbdMsgwait),
       lacks_plan ? "also pass a file with the output of " + dump
-                 : "copy `msgwait` from the output of " + dump + " into the plan's `sbd`");
+                 : "copy `msgwait` from the output of " + dump + " into the plan's `sbd` field");
 }
 
 // Tells whether a command of the plan may register a quorum device. It is false only if a whole run

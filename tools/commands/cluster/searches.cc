@@ -112,7 +112,8 @@ ErrorOr<void> SelectFaults(std::string_view globs, GeneratorOptions& generation)
   if (generation.left_out.empty() ||
       std::ranges::any_of(std::span(steps).subspan(generation.base->steps.size()), is_fault))
     return {};
-  return Error("none of these faults can be injected into this plan; select other kinds");
+  return Error(
+      "none of the selected faults can be injected into this plan; select other kinds of fault");
 }
 
 ErrorOr<void> CheckIdsOfGenerated(const std::string& glob, const GeneratorOptions& generation) {
@@ -222,7 +223,7 @@ ErrorOr<int> SweepCluster(SearchOptions& options, const std::string& corosync,
   if (plans.empty()) {
     return Error(files[0] +
                  ": the membership never changes, so there is nothing to sweep; add a step such as "
-                 "cut or kill");
+                 "`cut` or `kill`");
   }
   plans.insert(plans.begin(), plan);
   if (auto kept = SavePlanIfReadFromStream(plan, options.findings, files); !kept)

@@ -61,7 +61,7 @@ class GrowthJudge : public EventJudge {
   void Finish(Nanos now, bool /*whole*/) override {
     if (series_.rounds == 0) return verdicts_.Suspend(0, kClause, "no `measure` step ran");
     EndSeries(now);
-    if (!has_series_) LeaveOut(now, "it needs eight rounds of the same steps");
+    if (!has_series_) LeaveOut(now, "the test needs at least eight rounds of the same steps");
   }
 
  private:
@@ -81,7 +81,7 @@ class GrowthJudge : public EventJudge {
     if (ended.rounds < kFewestRounds) return;
     has_series_ = true;
     if (!ended.is_judged)
-      LeaveOut(now, "no daemon was measured eight times in a recovered cluster");
+      LeaveOut(now, "no daemon was measured at least eight times after the cluster had recovered");
   }
 
   void EndDaemon(TimeAndNode at) {
@@ -91,14 +91,15 @@ class GrowthJudge : public EventJudge {
     const std::string_view step = series_.round.front().row().name();
     for (const Quantity& quantity : kQuantities) {
       if (quantity.value == &ev::Size::memory && std::ranges::count(sizes, 0, quantity.value) > 0) {
-        verdicts_.LeaveOut({at.at}, NotJudgedReason::kPartial, kClause, "the daemons' memory",
+        verdicts_.LeaveOut({at.at}, NotJudgedReason::kPartial, kClause, "the daemons' memory use",
                            "the daemons do not use glibc's allocator, or their heap is unreadable");
       } else if (KeepsGrowing(sizes, quantity)) {
         verdicts_.Find(
             at, fmt::format("{}/{}/{}", kClause, quantity.name, step),
-            fmt::format("corosync grows from {} to {} {} in {} rounds that begin with `{}`",
-                        sizes.front().*quantity.value, sizes.back().*quantity.value, quantity.unit,
-                        sizes.size(), step));
+            fmt::format(
+                "corosync grows from {} to {} {} over {} rounds, each starting with a `{}` step",
+                sizes.front().*quantity.value, sizes.back().*quantity.value, quantity.unit,
+                sizes.size(), step));
       }
     }
   }

@@ -47,10 +47,10 @@ TEST_F(Growth, IsNeitherAPoolThatFillsNorAPeakNorNoise) {
 TEST_F(Growth, NeedsEightRoundsOfOneDaemon) {
   EXPECT_EQ(Result(), "not judged: no `measure` step ran");
   AddRounds({0, 1, 2, 3});
-  EXPECT_TRUE(Result().ends_with("it needs eight rounds of the same steps")) << Result();
+  EXPECT_TRUE(Result().ends_with("needs at least eight rounds of the same steps")) << Result();
   cluster_.Event(now_, "a", ev::Start());
   AddRounds({4, 5, 6, 7});
-  EXPECT_TRUE(Result().ends_with("eight times in a recovered cluster")) << Result();
+  EXPECT_TRUE(Result().ends_with("eight times after the cluster had recovered")) << Result();
 }
 
 TEST_F(Growth, OfAHeapThatCannotBeReadIsNotJudged) {

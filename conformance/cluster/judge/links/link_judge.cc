@@ -75,8 +75,8 @@ class LinkJudge : public EventJudge {
       verdicts_.Suspend(0, "links.crypto",
                         "no node is known to have started with a different cipher, hash or key");
     constexpr char kNoStatistics[] =
-        "it needs knet statistics for two stable links, at most 8 machines, and a cluster that "
-        "recovers";
+        "the test needs a cluster that recovers, has at most 8 machines, and provides knet "
+        "statistics for two stable links";
     if (!has_status_ && !plan_.tools) verdicts_.Suspend(0, "links.status", kNoStatistics);
     if (has_traffic_) return;
     verdicts_.Suspend(0, "links.traffic",
@@ -114,16 +114,17 @@ class LinkJudge : public EventJudge {
         continue;
       if (other.crypto == node.crypto) {
         if (!HaveOtherKeys(node, other)) continue;
-        verdicts_.Find(
-            event, "links.crypto/key",
-            fmt::format("joins {}, which has a different key; both use {} as their cipher and hash",
-                        plan_.NameOf(index), node.crypto),
-            Only(index));
+        verdicts_.Find(event, "links.crypto/key",
+                       fmt::format("forms a membership with {}, although their keys differ (the "
+                                   "cipher and hash of both are {})",
+                                   plan_.NameOf(index), node.crypto),
+                       Only(index));
         continue;
       }
       verdicts_.Find(event, "links.crypto",
-                     fmt::format("uses {} as its cipher and hash, but joins {}, which uses {}",
-                                 node.crypto, plan_.NameOf(index), other.crypto),
+                     fmt::format("forms a membership with {}, although their cipher and hash "
+                                 "differ ({} on this node, {} on the other)",
+                                 plan_.NameOf(index), node.crypto, other.crypto),
                      Only(index));
     }
   }
@@ -151,8 +152,8 @@ class LinkJudge : public EventJudge {
       return;
     verdicts_.Find(
         at, "links.status",
-        fmt::format("corosync_cfg_ring_status_get describes link {} as \"{}\" with the states "
-                    "\"{}\", but it is connected to {} of the other nodes",
+        fmt::format("corosync_cfg_ring_status_get reports link {} with the name \"{}\" and the "
+                    "status \"{}\", but the link is connected to {} of the other nodes",
                     link.number, link.name, link.states, connected));
   }
 
@@ -179,12 +180,13 @@ class LinkJudge : public EventJudge {
     for (const auto& [number, count] : uses) {
       const bool is_chosen = node.mode != "passive" || number == best;
       if (is_chosen == (count > 0)) continue;
-      verdicts_.Find(at, "links.traffic/" + node.mode,
-                     fmt::format("sends {} data to {} on link {}, but link_mode {} chooses {}",
-                                 is_chosen ? "no" : "its", plan_.NameOf(peer), number, node.mode,
-                                 node.mode == "passive" ? fmt::format("link {}", best)
-                                                        : "each connected link"),
-                     Only(peer));
+      verdicts_.Find(
+          at, "links.traffic/" + node.mode,
+          fmt::format(
+              "sends {} to {} on link {}, although `link_mode: {}` should use {}",
+              is_chosen ? "no data" : "data", plan_.NameOf(peer), number, node.mode,
+              node.mode == "passive" ? fmt::format("link {}", best) : "every connected link"),
+          Only(peer));
     }
   }
 

@@ -124,21 +124,23 @@ class StatusJudge : public EventJudge {
     const auto find = [&](const std::string& id, const std::string& text) {
       verdicts_.Find(
           event, "links.status/" + id,
-          fmt::format("for {}, corosync_cfg_node_status_get {}", plan_.NameOf(status.peer), text),
+          fmt::format("corosync_cfg_node_status_get for {} {}", plan_.NameOf(status.peer), text),
           Only(status.peer));
     };
     if (status.is_refused) return find("refused", "fails");
     if (status.enabled_links != configured) {
-      return find("enabled", fmt::format("reports these links as enabled: {}; the nodelist has {}",
-                                         NumbersIn(status.enabled_links), NumbersIn(configured)));
+      return find("enabled",
+                  fmt::format("reports the wrong enabled links (reported: {}; in the nodelist: {})",
+                              NumbersIn(status.enabled_links), NumbersIn(configured)));
     }
     const auto known = WorkingLinks(event, status);
     if (!known) return;
     const uint32_t working = *known;
     if (status.connected_links != working) {
-      return find("connected",
-                  fmt::format("reports these links as connected: {}; the working links are: {}",
-                              NumbersIn(status.connected_links), NumbersIn(working)));
+      return find(
+          "connected",
+          fmt::format("reports the wrong connected links (reported: {}; actually working: {})",
+                      NumbersIn(status.connected_links), NumbersIn(working)));
     }
     if (status.is_reachable != (working != 0))
       find("reachable", status.is_reachable ? "reports the node as reachable, but no link works"
@@ -161,8 +163,8 @@ class StatusJudge : public EventJudge {
             ? "listed-twice"
             : "addresses";
     verdicts_.Find(event, std::string("links.status/") + how,
-                   fmt::format("for {}, corosync_cfg_get_node_addrs returns {} (links: {}), but "
-                               "the nodelist has these links: {}",
+                   fmt::format("corosync_cfg_get_node_addrs for {} returns {}, which does not "
+                               "match the nodelist (links returned: {}; links in the nodelist: {})",
                                plan_.NameOf(answer.peer), Count(answer.count, "address"),
                                NumbersIn(named), NumbersIn(configured)),
                    Only(answer.peer));
@@ -189,7 +191,7 @@ class StatusJudge : public EventJudge {
     // down. So do not judge these cases.
     if (!is_known_ || plan_.unlisted() != 0 || cfgtool_.peers().size() < 2 ||
         Has(ever_down_, event.node))
-      return cfgtool_.LeaveOut("the plan does not determine which links it must show");
+      return cfgtool_.LeaveOut("the expected link states cannot be derived from the plan");
     cfgtool_.Expect("the links", numbers,
                     NumbersIn(LinksOfNode(cluster_.SettingsOf(event.node), event.node)));
     for (auto& [each, link] : links) JudgeShownLink(event, each, link);
@@ -223,9 +225,11 @@ class StatusJudge : public EventJudge {
   void JudgeStatistics(const ClusterEvent& event, const ev::Link& link) {
     const uint32_t configured = LinksOfNode(cluster_.SettingsOf(event.node), event.node);
     if (!is_known_ || configured == 0 || (configured >> link.number & 1U) != 0) return;
-    verdicts_.Find(event, "links.status/statistics",
-                   fmt::format("has statistics for link {}; the nodelist has {}", link.number,
-                               NumbersIn(configured)));
+    verdicts_.Find(
+        event, "links.status/statistics",
+        fmt::format(
+            "has statistics for link {}, which is not in the nodelist (configured links: {})",
+            link.number, NumbersIn(configured)));
   }
 
   Nanos changed_at_ = 0;     // when a link or a daemon last changed

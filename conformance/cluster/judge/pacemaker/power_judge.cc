@@ -159,7 +159,7 @@ class PowerJudge : public EventJudge {
     if (++resets_[event.node] == kResetsOfLoop) {
       verdicts_.Find(
           event, "fencing.loop",
-          fmt::format("goes down for the third time since the last step; this time it is {}", how));
+          fmt::format("is {}, and has now gone down three times since the plan's last step", how));
     }
     const int by = power.by;
     if (power.cause == PowerCause::kFenced) fenced_by_[event.node] = by;

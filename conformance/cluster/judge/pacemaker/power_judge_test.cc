@@ -75,8 +75,8 @@ TEST(PowerJudge, SaysThatChangedVotesMayExplainAReset) {
     return PowerOff(MadeUpCluster(3, "").Event(1, "a", ev::Effect{effect}), 2, "c")
         .ResultOf("fencing.healthy");
   };
-  EXPECT_EQ(after(CommandEffect::kSetsVotes), "not judged after 2.0 s: the plan changed votes");
-  EXPECT_EQ(after(CommandEffect::kWritesDisk), "broken");  // there is no sbd
+  EXPECT_EQ(after(CommandEffect::kSetsVotes), "not judged after 2.0 s: the plan changed the votes");
+  EXPECT_EQ(after(CommandEffect::kWritesDisk), "violated");  // there is no sbd
 }
 
 TEST(PowerJudge, CallsOnlyANodeHealthyThatNothingHasTouched) {

@@ -68,9 +68,10 @@ class ResourceJudge : public EventJudge {
       if (outages.longest <= *resource.longest_outage && !stays_away) continue;
       verdicts_.Find(
           {now}, "resource.outage/" + WordForId(resource.id),
-          fmt::format("{} is down {}; the plan allows {}", resource.id,
-                      stays_away ? "until the end" : "for " + FormatTenths(outages.longest),
-                      FormatTenths(*resource.longest_outage)));
+          fmt::format(
+              "{} is down {}, but the plan allows an outage of at most {}", resource.id,
+              stays_away ? "until the end of the run" : "for " + FormatTenths(outages.longest),
+              FormatTenths(*resource.longest_outage)));
     }
   }
 
@@ -100,7 +101,7 @@ class ResourceJudge : public EventJudge {
     if (++starts_[{event.node, id, told != nullptr ? told->instance : 0}] <
         (formed ? kMostAtEnd : kMostAtFirst))
       return;
-    GiveUp("pacemaker never becomes idle, because it starts or promotes " + id + " repeatedly");
+    GiveUp("pacemaker never becomes idle, because it keeps starting or promoting " + id);
   }
 
   void OnNodeEvent(const ClusterEvent& event, NodeView& node) {
@@ -175,7 +176,7 @@ class ResourceJudge : public EventJudge {
                                   promoted ? "resource.once/promoted" : "resource.once/running"),
                        fmt::format("{} {} on {} at the same time, but only {} allowed", id,
                                    promoted ? "is promoted" : "runs", trace_.NamesOf(nodes),
-                                   most == 1 ? "one node is" : fmt::format("{} are", most)),
+                                   most == 1 ? "one node is" : fmt::format("{} nodes are", most)),
                        nodes);
       }
     }
@@ -189,12 +190,12 @@ class ResourceJudge : public EventJudge {
       const std::string target = trace_.NameOf(ends.second);
       if (failures.count != 0 && lacks_answer_)
         verdicts_.LeaveOut(at, NotJudgedReason::kPartial, "fencing.fails", "the failed fencing",
-                           "pacemaker's scheduler does not answer");
+                           "pacemaker's scheduler could not be queried");
       if (failures.count == 0 || !node.answer.Fences(target)) continue;
       if (cluster_[ends.first].lacks_storage) continue;  // the fencing node was itself fenced first
       fails = true;
       verdicts_.Find({at.at, ends.first}, "fencing.fails",
-                     fmt::format("has not fenced {} after {}: {}", target,
+                     fmt::format("still has not fenced {} after {}: {}", target,
                                  Count(failures.count, "failed attempt"), failures.why),
                      Only(ends.second));
     }
@@ -278,13 +279,14 @@ class ResourceJudge : public EventJudge {
       missing[reason].push_back(runs ? resource.id + " (promoted)" : resource.id);
     }
     for (const auto& [reason, ids] : missing) {
-      const std::string text = fmt::format("{} {} nowhere{}", fmt::join(ids, ", "),
-                                           ids.size() == 1 ? "runs" : "run", reason.second);
+      const std::string text = fmt::format("{} {} not running anywhere{}", fmt::join(ids, ", "),
+                                           ids.size() == 1 ? "is" : "are", reason.second);
       if (!reason.first.empty()) {
         verdicts_.Find(at, "resource.nowhere/" + reason.first, text);
       } else if (lacks_answer_) {
-        LeaveOutPlacement(at, fmt::format("pacemaker's scheduler does not say where {} could run",
-                                          fmt::join(ids, ", ")));
+        LeaveOutPlacement(
+            at, fmt::format("pacemaker's scheduler could not be queried about where {} could run",
+                            fmt::join(ids, ", ")));
       } else {
         verdicts_.Remark(at, text);
       }
@@ -293,7 +295,8 @@ class ResourceJudge : public EventJudge {
     const std::string why = Answer().WhyAllStopped();
     const auto& [reason, ids] = *missing.begin();
     GiveUp("pacemaker did not start any resource" +
-           (!why.empty() ? ", since " + why : "; " + ids[0] + " runs nowhere" + reason.second));
+           (!why.empty() ? ", because " + why
+                         : "; " + ids[0] + " is not running anywhere" + reason.second));
   }
 
   void RemarkOnCleanup(TimeAndNode at, const std::string& id) {
@@ -304,8 +307,9 @@ class ResourceJudge : public EventJudge {
       const auto& [why, is_ban] = cause;
       if (why.empty()) continue;
       verdicts_.AddOnce({at, ev::NeedsCleanup{nodes, is_ban, id}});
-      verdicts_.Remark(at, fmt::format("{} needs `crm_resource --cleanup --resource={}`: on {}, {}",
-                                       id, ShellWord(id), trace_.NamesOf(nodes), why));
+      verdicts_.Remark(
+          at, fmt::format("{} needs `crm_resource --cleanup --resource={}` on {}, because {}", id,
+                          ShellWord(id), trace_.NamesOf(nodes), why));
     }
   }
 
@@ -328,8 +332,8 @@ class ResourceJudge : public EventJudge {
     }
     const NodeSet nodes = plan_.Where([&](int i) { return At(i).failed_starts.contains(device); });
     if (nodes == 0) return;
-    verdicts_.Remark(
-        at, "the fence device " + device + " failed to start earlier, on " + trace_.NamesOf(nodes));
+    verdicts_.Remark(at, "the fence device " + device + " previously failed to start on " +
+                             trace_.NamesOf(nodes));
   }
 
   void JudgeFinalPlacement(TimeAndNode at, const std::string& id, std::string_view verb,
@@ -341,8 +345,8 @@ class ResourceJudge : public EventJudge {
       return set == 0 ? "nowhere" : "on " + trace_.NamesOf(set);
     };
     verdicts_.Find(at, "resource.place/" + WordForId(id),
-                   fmt::format("{} {} {} at the end; the plan expects it {}", id, verb,
-                               place(nodes), place(*wanted)),
+                   fmt::format("{} {} {} at the end of the run, but the plan expects it {}", id,
+                               verb, place(nodes), place(*wanted)),
                    nodes | *wanted);
   }
 
@@ -368,28 +372,28 @@ class ResourceJudge : public EventJudge {
           cluster_[i].lacks_storage) {
         continue;
       }
-      const std::string though = ", although it could run on " + trace_.NamesOf(members);
+      const std::string though = " (it could run on " + trace_.NamesOf(members) + ")";
       if (fencing_fails) return {"fencing", though + ": fencing fails"};
       if (Has(quorate_, i) && !expired_stop.empty()) break;
       if (Has(quorate_, i))
-        return {"blocked", though + ": pacemaker does not execute its transition"};
+        return {"blocked", though + ": pacemaker does not execute the actions that it scheduled"};
       // Report a lack of quorum only if at most one node is missing. Otherwise it is intended.
       if (std::popcount(plan_.members() & ~members) <= 1 && IsQnetdUntouched(members))
         return {"no-quorum", though + ": there is no quorum"};
     }
     if (!has_quorum) return {"", ": there is no quorum"};
     if ((quorate_ & ~cluster_.With(&ObservedNode::stays_out)) == 0)
-      return {"", ": pacemaker does not run on " + trace_.NamesOf(quorate_)};
+      return {"", ": pacemaker is not running on " + trace_.NamesOf(quorate_)};
     if (const NodeSet stuck = NodesWithFailedStop(resource.id, state); stuck != 0) {
       return {"failed-stop",
               ": it failed to stop on " + trace_.NamesOf(stuck) +
-                  (resource.forgets_failures
-                       ? ", and after the failure-timeout pacemaker retries only at the next "
-                         "cluster recheck"
-                       : ", and pacemaker blocks it until that node is fenced or cleaned up")};
+                  (resource.forgets_failures ? ", and pacemaker does not retry until the first "
+                                               "cluster recheck after the failure-timeout"
+                                             : ", and pacemaker blocks it until that node is "
+                                               "fenced or the failure is cleaned up")};
     }
     if (!expired_stop.empty() && Answer().Starts(resource.id))
-      return {"", ": pacemaker will not start it until it retries stopping " + expired_stop};
+      return {"", ": pacemaker must first retry the failed stop of " + expired_stop};
     if (resource.is_enabled && !states_.all().contains(resource.id) && Answer().LacksFenceDevice())
       return {"no-fence-device", ": fencing is enabled, and the CIB has no fence device"};
     const bool is_remembered =

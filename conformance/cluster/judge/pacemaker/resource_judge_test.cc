@@ -268,9 +268,9 @@ TEST(FailureTable, TellsWhatFollowsAWantedFencing) {
   EXPECT_EQ(RowOf(twice.Event(20, "a", ev::FenceDeclined{"so"})).course,
             "a does not fence b: so 2 times");
   EXPECT_EQ(RowOf(MadeUpCluster(wants).OfAll(80, ev::Rest())).course,
-            "a does not fence b: the target is a cluster member, and pacemaker is idle again");
+            "a does not fence b: pacemaker has dropped the request, and b is in the cluster");
   EXPECT_EQ(RowOf(wants.Ring(6, "a", true).OfAll(80, ev::Rest())).course,
-            "a does not fence b: pacemaker logged no reason before the run ended");
+            "a does not fence b: the run ended first, and pacemaker logged no reason");
 }
 
 TEST(FailureTable, CallsASecondInstanceNoMove) {

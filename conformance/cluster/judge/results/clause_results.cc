@@ -21,8 +21,8 @@ int RankOfVerdict(Verdict verdict) {
 }
 
 std::string WordsOfResult(const ClauseResult& result) {
-  if (result.verdict == Verdict::kExpectedFail) return "broken, but allowed";
-  if (result.is_judged()) return result.verdict == Verdict::kPass ? "held" : "broken";
+  if (result.verdict == Verdict::kExpectedFail) return "violated, but allowed";
+  if (result.is_judged()) return result.verdict == Verdict::kPass ? "held" : "violated";
   const Nanos until = result.judged_until;
   return "not judged" + (until > 0 ? " after " + FormatTenths(until) : "") + ": " + result.why;
 }

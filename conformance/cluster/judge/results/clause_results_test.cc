@@ -63,7 +63,7 @@ TEST(ClauseResults, DecideTheVerdictOfARun) {
   EXPECT_EQ(MadeUpCluster(3, "", "allow: daemon.crash")
                 .Event(2, "a", ev::End{SIGSEGV})
                 .ResultOf("daemon.crash"),
-            "broken, but allowed");
+            "violated, but allowed");
 }
 
 TEST(ClauseResults, LeaveASplitUnjudgedOnlyIfVotesMayHaveChanged) {
@@ -76,7 +76,7 @@ TEST(ClauseResults, LeaveASplitUnjudgedOnlyIfVotesMayHaveChanged) {
         .Ring(9, "bc", true)
         .ResultOf("quorum.split");
   };
-  EXPECT_EQ(after("nodelist.node.0.rack"), "broken");
+  EXPECT_EQ(after("nodelist.node.0.rack"), "violated");
   EXPECT_TRUE(after("nodelist.node.0.quorum_votes").starts_with("not judged after 9.0 s"));
 }
 

@@ -13,23 +13,24 @@ std::span<const ClusterClause> ClusterClauses() {
   using enum JudgedWhen;
   static constexpr ClusterClause kClauses[] = {
       {"quorum.split", kAlways,
-       "There is no split brain: two partitions are never quorate at once. A partition does not "
-       "count until it has had time to detect the failure."},
+       "There is no split brain: two partitions are never quorate at once. A partition is exempt "
+       "until it has had time to detect the failure."},
       {"quorum.agreed", kAtEnd, "Either all members of a partition are quorate, or none is."},
       {"quorum.majority", kAtEnd,
        "A cluster is quorate when all its nodes are present. Unless votequorum options are set, a "
        "partition is quorate if and only if it has a majority."},
       {"quorum.votes", kAlways,
-       "Each membership is quorate or inquorate as votequorum(5) specifies."},
+       "Whether a membership is quorate follows the rules in votequorum(5)."},
       {"quorum.stale", kOnGoodLinks,
-       "On good links, no node reports quorum for a long time while it has no working membership."},
+       "If the links are healthy, a node without a working membership soon stops reporting "
+       "quorum."},
       {"members.prompt", kOnGoodLinks,
-       "On good links, a dead node is detected within `token` plus `consensus`, and a clean "
-       "shutdown is detected immediately. With udpu, partitions merge without waiting for these "
-       "timeouts."},
+       "If the links are healthy, a dead node is detected within the sum of the `token` and "
+       "`consensus` timeouts, and a clean shutdown is detected immediately. With udpu, partitions "
+       "merge without waiting for these timeouts."},
       {"members.stable", kOnGoodLinks,
-       "On good links, the membership does not change without a reason, and it settles after a "
-       "fault."},
+       "If the links are healthy, the membership does not change without a reason, and it settles "
+       "after a fault."},
       {"members.return", kAtEnd,
        "After the last fault, each node's membership consists of exactly the nodes that it can "
        "reach."},
@@ -40,11 +41,12 @@ std::span<const ClusterClause> ClusterClauses() {
        "the plan sets `tools`, the output of corosync-quorumtool must agree too."},
       {"links.traffic", kAtEnd,
        "Data is sent over the connected knet links that `link_mode` and `knet_link_priority` "
-       "select. This is checked only with `talk`, several links and at most 8 machines."},
+       "select. This is checked only if `talk` is enabled and the cluster has several links and at "
+       "most 8 machines."},
       {"links.status", kAtEnd,
        "corosync_cfg_ring_status_get lists every link and agrees with knet's statistics about "
        "which nodes are connected. In a stable cluster, the reported status of each node and link "
-       "matches the configuration and the network. Links that a reload adds are created."},
+       "matches the configuration and the network. If a reload adds a link, corosync creates it."},
       {"links.crypto", kAlways,
        "A node does not join nodes that use a different cipher or hash. If a cipher or hash is "
        "set, it also does not join nodes that use a different key."},
@@ -54,12 +56,12 @@ std::span<const ClusterClause> ClusterClauses() {
       {"reload.keys", kAlways,
        "After a reload, corosync has the same keys as a daemon that was started with the new file. "
        "The numeric settings in the file's totem section appear in runtime.config, except for "
-       "`token` and values of 0. No reloadable setting is ignored. A `bad_reload` is rejected and "
-       "changes nothing, but corosync is allowed to delete keys that are missing from the rejected "
-       "file."},
+       "`token` and values of 0. No reloadable setting is ignored. corosync rejects the file of a "
+       "`bad_reload` step and changes nothing, except that it may delete the CMAP keys that this "
+       "file omits."},
       {"group.ghost", kAlways,
-       "A CPG group contains no process from a node that is not a member. At the end, it also "
-       "contains no process that has exited."},
+       "A CPG group contains only processes on nodes that are in the cluster. At the end of the "
+       "run, it also contains no process that has exited."},
       {"group.absent", kAtEnd, "The CPG group contains the test process of every member node."},
       {"group.whole", kAlways, "Each CPG message arrives unchanged."},
       {"group.once", kAlways,
@@ -67,21 +69,21 @@ std::span<const ClusterClause> ClusterClauses() {
        "they were sent."},
       {"group.order", kAlways, "All processes receive the CPG messages in the same order."},
       {"group.gap", kAlways,
-       "No message is missing unless the CPG group was notified that the sender had left."},
+       "A process receives all of a sender's CPG messages without gaps, unless it was notified "
+       "that the sender had left."},
       {"group.same", kAlways,
        "Processes that go through the same memberships receive the same messages in each "
        "membership, including the first and last messages."},
       {"group.leave", kAlways,
        "A process is reported as leaving a CPG group only if it was a member."},
       {"group.change", kAlways,
-       "Each change in a CPG group's member list matches the reported lists of processes that "
-       "joined and left."},
+       "Each change in a CPG group's `member_list` matches the `joined_list` and `left_list` of "
+       "the same callback."},
       {"group.flow", kAtEnd, "Every member can send a CPG message that reaches all members."},
       {"daemon.crash", kAlways, "corosync does not crash."},
       {"daemon.exit", kAlways,
-       "corosync exits only for a reason in the plan: a step stops or removes it, a command "
-       "terminates it, its `config_version` is outdated, or it starts while its interface is "
-       "down."},
+       "corosync exits only if a step stops it or removes its node, a command terminates it, its "
+       "`config_version` is outdated, or it starts while its network interface is down."},
       {"daemon.sanitizer", kAlways,
        "No sanitizer reports an error in corosync. corosync always leaks memory at exit, so leaks "
        "count only with `ASAN_OPTIONS=detect_leaks=1`."},
@@ -90,8 +92,8 @@ std::span<const ClusterClause> ClusterClauses() {
        "corosync does not busy-loop: it never polls for a second without either blocking or "
        "transferring a significant amount of data."},
       {"daemon.storm", kAlways,
-       "Each node sends at most about 20,000 datagrams per second, not counting the token and "
-       "messages from `say` steps."},
+       "Each node sends at most about 20,000 datagrams per second, excluding the token and any "
+       "messages that `say` steps send."},
       {"daemon.growth", kAlways,
        "corosync does not leak file descriptors, shared mappings or memory. The test needs eight "
        "or more rounds of the same steps, each ending with `measure`."},
@@ -107,9 +109,9 @@ std::span<const ClusterClause> ClusterClauses() {
        "No CIB resource is running or promoted on more nodes than allowed. No file that is listed "
        "in the plan's `once` exists on two nodes at the same time; this is checked every 50 ms."},
       {"resource.nowhere", kAlways,
-       "At the end, every resource that could run on some node is running. The finding's id gives "
-       "the cause: fencing, no-fence-device, no-quorum, unstable, blocked, failed-stop, "
-       "failed-start or unnoticed."},
+       "At the end, every resource that could run on some node is running. The finding's id ends "
+       "with the cause: `fencing`, `no-fence-device`, `no-quorum`, `unstable`, `blocked`, "
+       "`failed-stop`, `failed-start` or `unnoticed`."},
       {"resource.place", kAlways,
        "At the end, each resource is running or promoted on the nodes that the plan expects."},
       {"resource.outage", kAlways, "No resource is down for longer than the plan allows."},
@@ -117,17 +119,18 @@ std::span<const ClusterClause> ClusterClauses() {
        "Fencing and watchdogs never leave all nodes powered off. To avoid a fence race, add a "
        "quorum device, or set a delay (pcmk_delay_base) on one fence device."},
       {"fencing.loop", kAlways,
-       "No node is fenced or reset three times without a step in between."},
+       "No node is fenced or reset three times between two steps of the plan."},
       {"fencing.healthy", kAlways,
        "No node is fenced or reset while it is healthy and can reach a majority."},
       {"fencing.fails", kAlways,
        "Every fencing operation that pacemaker needs eventually succeeds."},
       {"command.expected", kAlways,
        "Each `run` and `call` step gives the expected result, and corosync accepts each `reload` "
-       "and each initial key. The plan's `oracles` exit with 0 after the cluster has recovered."},
+       "and each initial key. The plan's `oracles` exit with status 0 after the cluster has "
+       "recovered."},
       {"run.ends", kAlways,
-       "The simulation does not reach any of its limits. Reaching the real-time limit is not a "
-       "violation, but the run is then not judged."}};
+       "The simulation does not reach any of its limits. A run that reaches the real-time limit is "
+       "reported as not judged instead of as a violation."}};
   return kClauses;
 }
 

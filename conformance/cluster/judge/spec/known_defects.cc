@@ -35,7 +35,7 @@ ErrorOr<KnownDefect> ReadDefect(const YamlNode& node, std::string_view file_name
   }
   for (const std::string_view name : {"mended", "since", "since_knet"}) {
     if (fields.Find(name) != nullptr && !IsVersion(fields.Text(name)))
-      fields.Refuse(name, "expected one version");
+      fields.Refuse(name, "expected a single version");
   }
   if (auto error = fields.Finish()) return Error(*error);
   return defect;
@@ -82,8 +82,8 @@ std::string DefectOfPacemaker(std::string_view id) {
   constexpr const char* kIds[] = {"resource.once/*/rejoined", "fencing.*/rejoined",
                                   "program.exit/pacemakerd/rejoined"};
   if (std::ranges::none_of(kIds, [&](const char* glob) { return MatchesId(glob, id); })) return {};
-  return "a known defect of pacemaker with diskless sbd, seen in simulation only (pacemaker "
-         "continues to fence a node that has already rejoined)";
+  return "a known pacemaker defect (with diskless sbd, pacemaker continues to fence a node that "
+         "has already rejoined; so far seen only in simulation)";
 }
 
 }  // namespace cluster

@@ -42,20 +42,20 @@ class RealTimeJudge : public EventJudge {
           "daemon.exit",
           "in real time, a command may have terminated corosync without cmapsim noticing");
       verdicts_.Suspend(event.at, "program.crash",
-                        "in real time cmapsim sees only a command's exit status", "program.crash");
+                        "in real time, cmapsim sees only a command's exit status", "program.crash");
     }
     // The message is always in English, because commands run with LC_ALL=C.
     if (const auto* const output = event.If<ev::Output>();
         output != nullptr && output->line.find("Read-only file system") != std::string::npos) {
       verdicts_.Doubt("command.expected,program.exit",
-                      "a command tried to write to a directory that is read-only on a real node");
+                      "a command tried to write to a directory that is read-only with --real-time");
     }
   }
 
  private:
   void OnDelay(Nanos duration) {
-    const std::string why = fmt::format("the machine is busy, which delayed a process by {} ms",
-                                        duration / kMillisecond);
+    const std::string why = fmt::format(
+        "a process was delayed by {} ms because this machine is busy", duration / kMillisecond);
     verdicts_.Doubt(kOfTime, why);
     if (duration < case_.rules.timing.token / 5) return;
     may_lose_token_ = true;

@@ -22,7 +22,7 @@ TEST(RealTimeJudge, LeavesAFindingOnTimeOutAfterADelay) {
   EXPECT_EQ(late.Ids("daemon."), "");
   EXPECT_EQ(VerdictOfRun(ResultsOfClauses(late.Judged(9), "*")), Verdict::kSkipped);
   EXPECT_EQ(late.ResultOf("daemon.spin"),
-            "not judged after 5.0 s: the machine is busy, which delayed a process by 100 ms");
+            "not judged after 5.0 s: a process was delayed by 100 ms because this machine is busy");
 }
 
 TEST(RealTimeJudge, JudgesAClauseThatHoldsDespiteADelay) {

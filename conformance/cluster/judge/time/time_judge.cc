@@ -69,15 +69,15 @@ class TimeJudge : public EventJudge {
     for (int i = 0; i < plan_.size(); ++i) EndStall(i, cluster_[i]);
     if (bad_since_)
       verdicts_.Suspend(*bad_since_, kTimeClauses,
-                        "the links are neither healthy nor cleanly partitioned");
+                        "the network has a fault other than a clean partition");
     if (!has_judged_failover_)
       verdicts_.Suspend(0, "links.failover",
-                        "it needs a link to be cut in a stable cluster that has a healthy spare "
-                        "link and timeouts that guarantee a failover");
+                        "the test needs a step that cuts a link while the cluster is stable, a "
+                        "healthy spare link, and timeouts that guarantee a failover");
     if (first_loss_ && !has_timed_loss_)
       verdicts_.Suspend(*first_loss_, "members.prompt",
-                        "it needs a `kill`, `stop` or partition in a stable cluster, with no other "
-                        "fault at the same time");
+                        "the test needs a `kill`, `stop` or partition in a stable cluster, with no "
+                        "other fault at the same time");
   }
 
  private:
@@ -136,7 +136,7 @@ class TimeJudge : public EventJudge {
     if (!conditions_.are_known())
       verdicts_.Suspend(
           now_, kTimeClauses,
-          "with these nodes, settings or jitter, the timing cannot be predicted from the timeouts");
+          "the plan's nodes, settings or jitter make the cluster's timing unpredictable");
     bad_since_ = conditions_.are_good() ? std::nullopt : std::optional(bad_since_.value_or(now_));
   }
 
@@ -149,7 +149,8 @@ class TimeJudge : public EventJudge {
       notice_.reset();
       JustifyChangesUntil(now_);
     } else if (done.effect == kRegistersDevice) {
-      verdicts_.Suspend(now_, "quorum.stale", "the synchronisation waits for a quorum device");
+      verdicts_.Suspend(now_, "quorum.stale",
+                        "corosync's synchronisation may have to wait for the quorum device");
     } else if (is_timing_key || AffectsLog(done) || done.effect == kSignalsDaemon ||
                done.effect == kStartsDaemon || done.effect == kUsesSockets) {
       SuspendTimeClauses(SentenceOfEffect(done), "part of the timing");
@@ -247,7 +248,7 @@ class TimeJudge : public EventJudge {
         const NodeSet lost = before.quorum().members & ~MembersOf(event.node);
         if (cluster_.formed() && !first_loss_ && lost != 0) first_loss_ = reason_at_.value_or(now_);
         if (lost != 0 && failover_ != Failover::kNotPromised)
-          ReportFailoverFinding(event, "loses " + trace_.NamesOf(lost));
+          ReportFailoverFinding(event, "drops " + trace_.NamesOf(lost) + " from its membership");
         return;
       }
       case EventKind::kPhase:
@@ -284,11 +285,11 @@ class TimeJudge : public EventJudge {
       const std::optional<Nanos> late = conditions_.late_pings_since();
       const bool is_known = late && now_ < *late + timing_.detect;
       verdicts_.Find(event, is_known ? "members.stable/late-pings" : "members.stable/no-reason",
-                     "abandons its membership, though no node or link has failed");
+                     "starts forming a new membership, although no node or link has failed");
       if (is_known) JustifyChangesUntil(now_);
     }
     if (phase == Phase::kGather && failover_ == Failover::kKeepsMembership)
-      ReportFailoverFinding(event, "abandons its membership");
+      ReportFailoverFinding(event, "starts forming a new membership");
     last_phase_ = now_;
     // Only the first consensus is timed: a node that is just too late for it may cost a timeout.
     if (phase > Phase::kGather && Awaits(Notice::kMerge)) notice_.reset();
@@ -303,9 +304,9 @@ class TimeJudge : public EventJudge {
       const bool lacks_link_0 = links != 0 && links % 2 == 0 && std::popcount(plan_.members()) > 2;
       verdicts_.Find(
           event, lacks_link_0 ? "members.stable/no-link-0" : "members.stable/hasty",
-          fmt::format("declares {} dead after {}, before `token` and `consensus` have expired",
-                      trace_.NamesOf(notice_->lost & MembersOf(event.node)),
-                      FormatTenths(undisturbed())));
+          fmt::format(
+              "declares {} dead after {}, before the `token` and `consensus` timeouts have expired",
+              trace_.NamesOf(notice_->lost & MembersOf(event.node)), FormatTenths(undisturbed())));
     }
     has_timed_loss_ |= notice_ && Has(notice_->owing, event.node);
     if (notice_) notice_->owing &= ~Only(event.node);
@@ -334,7 +335,7 @@ class TimeJudge : public EventJudge {
       }
       verdicts_.Find({now_, i},
                      IdOfStall("quorum.stale", node.reach, now_).value_or("quorum.stale"),
-                     SentenceOfStall(*stalled_at, node) + ", though its links are healthy");
+                     SentenceOfStall(*stalled_at, node) + ", although its links are healthy");
     }
   }
 
@@ -367,7 +368,7 @@ class TimeJudge : public EventJudge {
     if (apart == 0) return;
     verdicts_.Find(
         {since + bound, std::countr_zero(apart)}, "members.prompt/merge",
-        fmt::format("has not agreed on a new membership {} after the partition was healed",
+        fmt::format("still has not formed a new membership {} after the partition was healed",
                     FormatTenths(bound)),
         apart);
   }
@@ -386,7 +387,7 @@ class TimeJudge : public EventJudge {
                                   ? "members.prompt/listed-twice"
                                   : "members.prompt/death";
     verdicts_.Find({*notice.since + bound, node}, is_leave ? "members.prompt/leave" : death,
-                   fmt::format("has not formed a new membership {} after losing {}{}",
+                   fmt::format("still has not formed a new membership {} after losing {}{}",
                                FormatTenths(bound), trace_.NamesOf(notice.lost & MembersOf(node)),
                                is_leave ? ", which shut down cleanly" : ""),
                    notice.owing);

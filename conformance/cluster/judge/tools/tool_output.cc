@@ -11,7 +11,7 @@ namespace cmapsim {
 inline namespace cluster {
 namespace {
 
-constexpr char kNotCalm[] = "the membership or quorum changed while it ran";
+constexpr char kNotCalm[] = "the membership or quorum changed while the tool was running";
 
 }  // namespace
 
@@ -41,14 +41,14 @@ bool ToolOutput::TakeEvent(const ClusterEvent& event) {
   if (runs_ || verdicts_.problem()) return false;
   if (!is_calm_) LeaveOut(kNotCalm);
   if (!lost_key_.empty())
-    LeaveOut("a refused reload deleted " + lost_key_, NotJudgedReason::kAsked);
+    LeaveOut("a rejected reload deleted " + lost_key_, NotJudgedReason::kAsked);
   return is_calm_ && lost_key_.empty();
 }
 
 void ToolOutput::Finish(Nanos now, bool is_wanted) {
   if (is_wanted && !has_begun_) {
     at_ = {now};
-    LeaveOut("no daemon was stable at the end", NotJudgedReason::kAsked);
+    LeaveOut("no daemon was stable at the end of the run", NotJudgedReason::kAsked);
   }
   if (!runs_) return;
   is_calm_ ? verdicts_.Find(at_, id_, name_ + " does not finish", 0, lines_) : LeaveOut(kNotCalm);
@@ -60,9 +60,9 @@ void ToolOutput::LeaveOut(const std::string& why, NotJudgedReason reason) {
 
 void ToolOutput::Expect(const std::string& what, std::string_view shown, std::string_view wanted) {
   if (shown == wanted) return;
-  verdicts_.Find(at_, id_,
-                 fmt::format(R"({} shows "{}" as {}; expected "{}")", name_, shown, what, wanted),
-                 0, lines_);
+  verdicts_.Find(
+      at_, id_, fmt::format(R"({} reports "{}" for {}; expected "{}")", name_, shown, what, wanted),
+      0, lines_);
 }
 
 std::string_view ToolOutput::After(std::string_view begin) const {

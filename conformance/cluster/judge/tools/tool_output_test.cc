@@ -74,7 +74,7 @@ TEST(StatusTools, LeaveNoPassIfARefusedReloadHasDeletedTheirKey) {
   cluster.Event(60, "a", ev::Status{Source::kService, kIndex, 1});
   const ClauseResult result = ResultsOfClauses(cluster.Judged(90), "members.answers").at(0);
   EXPECT_EQ(result.verdict, Verdict::kSkipped);
-  EXPECT_EQ(result.why, "a refused reload deleted quorum.provider");
+  EXPECT_EQ(result.why, "a rejected reload deleted quorum.provider");
 }
 
 TEST(StatusTools, EndWithTheRightStatus) {

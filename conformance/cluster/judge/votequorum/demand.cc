@@ -28,7 +28,7 @@ std::optional<RequiredQuorum> DemandOnTie(const Voting& voting, const Membership
   const std::optional<int> breaker = voting.TieBreakerOf(standing.before);
   if (!breaker) return std::nullopt;
   if (!Has(standing.members, *breaker)) {
-    return RequiredQuorum{false, "tie_loser", "it has neither a majority nor the tie breaker"};
+    return RequiredQuorum{false, "tie_loser", "it has neither a majority nor the tie-breaker node"};
   }
   // With `lowest` and `highest`, votequorum(5) does not say who replaces a missing tie breaker.
   const bool is_list = !voting.features.tie_breaker_node.ends_with("est");
@@ -38,7 +38,8 @@ std::optional<RequiredQuorum> DemandOnTie(const Voting& voting, const Membership
   // With an odd number of nodes the tie breaker needs wait_for_all. Only corosync's log says so.
   const bool works = voting.listed() % 2 == 0 || voting.waits_for_all();
   if (!decides || !is_half || !works || !standing.was_quorate) return std::nullopt;
-  return RequiredQuorum{true, "tie_breaker", "it has half of the votes, and the tie breaker"};
+  return RequiredQuorum{true, "tie_breaker",
+                        "it has half of the votes and includes the tie-breaker node"};
 }
 
 }  // namespace
@@ -48,8 +49,9 @@ std::optional<RequiredQuorum> DemandOn(const Voting& voting, const MembershipFac
   const int64_t votes =
       voting.VotesOf(standing.members) + (standing.has_device == true ? features.device_votes : 0);
   if (voting.waits_for_all() && standing.is_fresh) {
-    return RequiredQuorum{false, "wait_for_all",
-                          "none of these nodes has seen the whole cluster since it started"};
+    return RequiredQuorum{
+        false, "wait_for_all",
+        "wait_for_all is set, and none of these nodes has seen the whole cluster since starting"};
   }
   // After a loss of quorum, demand nothing: votequorum(5) defines wait_for_all only for the first.
   const bool may_wait = voting.waits_for_all() && votes < standing.most && !standing.was_quorate;
@@ -62,7 +64,8 @@ std::optional<RequiredQuorum> DemandOn(const Voting& voting, const MembershipFac
   if (voting.two_node && std::popcount(standing.members) <= 2) {
     if (features.tie_breaker) return std::nullopt;
     if (std::popcount(standing.before) > 2) {
-      return RequiredQuorum{false, "two_node_disabled", "more than two nodes had joined"};
+      return RequiredQuorum{false, "two_node_disabled",
+                            "two_node no longer applies once more than two nodes have joined"};
     }
     const auto nodes = std::ssize(voting.votes) - std::popcount(voting.unlisted);
     if (nodes > 2 || votes == 0 || may_wait) return std::nullopt;

@@ -144,13 +144,14 @@ class VotesJudge : public EventJudge {
       if (differs_since_) continue;
       verdicts_.Find({breach.at, breach.node}, "quorum.votes/" + breach.demand.rule,
                      (breach.demand.quorate ? "is not quorate with " : "is quorate with ") +
-                         trace_.NamesOf(breach.members) + ", though " + breach.demand.why,
+                         trace_.NamesOf(breach.members) + ", although " + breach.demand.why,
                      breach.members);
     }
   }
 
   static constexpr char kClause[] = "quorum.votes";
-  static constexpr char kUncovered[] = "votequorum(5) does not cover this corosync.conf";
+  static constexpr char kUncovered[] =
+      "votequorum(5) does not specify the behaviour for this corosync.conf";
   static constexpr char kDiffer[] = "the nodes have different votequorum settings";
 
   const int nodes_ = std::popcount(plan_.members());

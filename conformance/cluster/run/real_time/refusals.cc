@@ -38,11 +38,12 @@ ErrorOr<void> CheckRealTime(const ClusterPlan& plan, const PlanSource& source) {
                        {step.loses_unsynced, "unsynced", "the nodes have no disks"}});
     if (!checked) return checked;
   }
-  return Refuse(source.file.empty() ? "" : source.file + ": ",
-                {{!plan.sbd.empty(), "sbd", "the nodes have no watchdog device"},
-                 {plan.watchdog != 0, "watchdog", "the nodes have no watchdog device"},
-                 {!plan.disks.empty(), "disks", "the nodes have no disks"},
-                 {plan.turns != 0, "turns", "Linux schedules the threads"}});
+  return Refuse(
+      source.file.empty() ? "" : source.file + ": ",
+      {{!plan.sbd.empty(), "sbd", "the nodes have no watchdog device"},
+       {plan.watchdog != 0, "watchdog", "the nodes have no watchdog device"},
+       {!plan.disks.empty(), "disks", "the nodes have no disks"},
+       {plan.turns != 0, "turns", "cmapsim does not control thread scheduling in real time"}});
 }
 
 }  // namespace cluster

@@ -169,7 +169,8 @@ bool Repeater::IsInReferenceToo(const ClusterFinding& finding) {
 void Repeater::Compare(ClusterFinding& finding) {
   if (!reference_ || !expected_.Counts(finding)) return;
   if (IsInReferenceToo(finding)) {
-    finding.known = "The reference fails " + Few(finding.written_plans, 3) + " in the same way.";
+    finding.known =
+        "The reference build fails in the same way on " + Few(finding.written_plans, 3) + ".";
     finding.is_expected = true;
   }
   if (expected_.AlwaysCounts(finding)) return;

@@ -22,7 +22,8 @@ void Changes::SetSbd(const std::string& key, const std::string& value, const std
 
 std::string Changes::WhyNotTried() const {
   if (!cib.refused().empty())
-    return "the CIB must be edited by hand, because it uses an id-ref or a rule here";
+    return "the CIB must be edited by hand, because the setting is defined through an id-ref or a "
+           "rule";
   return is_setting ? "" : "cmapsim cannot apply this change automatically";
 }
 

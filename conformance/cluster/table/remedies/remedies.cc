@@ -135,7 +135,7 @@ std::string DiagnoseFenceRace(const RunEvidence& run, Changes& changes) {
     changes.cib.SetParameter(other, delays);
   if (changes.cib.pcs().empty() && changes.cib.refused().empty()) return {};
   return place + "both nodes can fence each other at the same time; delay the fencing of " + name +
-         " by a fixed time, so that it wins the race" + version;
+         " by a fixed time, so that this node wins the race" + version;
 }
 
 std::string DiagnoseFenceLoop(const RunEvidence& run, Changes& changes) {
@@ -160,8 +160,8 @@ std::string DiagnoseFenceLoop(const RunEvidence& run, Changes& changes) {
   }
   changes.boot = kNeverBoots;
   changes.cib.AddCommands("pcs cluster disable --all", "crm cluster disable --all");
-  return "the cluster starts at boot, and a booting node fences any node that it cannot reach; the "
-         "crm command needs crmsh 4.4";
+  return "the cluster software starts at boot, and a booting node fences any node that it cannot "
+         "reach (the crm command below needs crmsh 4.4)";
 }
 
 // Addresses from the ranges for documentation stand for those of the site.
@@ -233,7 +233,7 @@ std::string DiagnoseSecondLink(const RunEvidence& run, Changes& changes) {
                                 ExampleAddress(run.files, node + 1)});
   }
   changes.settings.push_back({priority_of(added), std::to_string(priority)});
-  changes.lines = {"in /etc/pve/corosync.conf, increase config_version, and:",
+  changes.lines = {"in /etc/pve/corosync.conf, increase config_version and make these changes:",
                    fmt::format("in each node section, add ring{}_addr: ADDRESS", added),
                    fmt::format("in the totem section, add an interface section with linknumber: {} "
                                "and knet_link_priority: {}",
@@ -311,8 +311,8 @@ std::string RemoveStaleNodes(const RunEvidence& run, Changes& changes) {
   }
   if (names.empty()) return {};
   return "; also remove " + names +
-         " from the CIB, because corosync has no such node, and pacemaker would wait until it is "
-         "fenced";
+         " from the CIB, because pacemaker waits for the fencing of any node that is not in "
+         "corosync.conf";
 }
 
 std::string DiagnoseNoFencing(const RunEvidence& run, Changes& changes) {
@@ -379,7 +379,8 @@ std::string DiagnoseHostList(const RunEvidence& run, Changes& changes) {
         "; ");
   }
   if (cause.empty()) return {};
-  return cause + "; cmapsim has guessed which node you meant, so check the command" +
+  return cause +
+         "; cmapsim guessed which node you meant, so check the command below before you run it" +
          RemoveStaleNodes(run, changes);
 }
 
@@ -459,7 +460,8 @@ std::string DiagnoseEarlyBoot(const RunEvidence& run, Changes& changes) {
     if (changes.sbd.empty()) return {};
     return fmt::format(
         "SBD_DELAY_START delays sbd by {} s, but systemd's start timeout is assumed to be {}; if "
-        "your sbd.service has a longer timeout, give it in a plan as `sbd: {{TimeoutStartSec: N}}`",
+        "your sbd.service has a longer timeout, specify it in a plan with `sbd: {{TimeoutStartSec: "
+        "N}}`",
         delay, FormatDuration(late->As<ev::SbdTimesOut>().timeout));
   }
   std::map<int, Nanos> off_since;
@@ -491,9 +493,10 @@ std::string DiagnoseEarlyBoot(const RunEvidence& run, Changes& changes) {
     SetStartTimeout(run, delay, changes);
   }
   return fmt::format(
-      "{}fencing takes {} s, and the fenced node reboots before it is complete{}",
+      "{}fencing takes {} s, and the fenced node reboots before the fencing is complete{}",
       run.plan.sbd.empty() ? "" : "SBD_DELAY_START is off or too short: ", SecondsAbove(fencing),
-      run.plan.sbd.empty() ? "" : "; a delay in seconds needs sbd 1.4");
+      run.plan.sbd.empty() ? ""
+                           : " (setting SBD_DELAY_START to a number of seconds needs sbd 1.4)");
 }
 
 std::string DiagnoseSlowDisk(const RunEvidence& run, Changes& changes) {
@@ -515,7 +518,7 @@ std::string DiagnoseSlowDisk(const RunEvidence& run, Changes& changes) {
   // Append to SBD_OPTS, because the nodes may differ in their other options, such as -n.
   const std::string option = fmt::format("-I {}", SecondsAbove(delay) + 1);
   changes.SetSbd("SBD_OPTS", run.plan.OfSbd("SBD_OPTS") + " " + option,
-                 "in sbd's settings on each node, append to SBD_OPTS: " + option);
+                 "in sbd's settings on each node, append \"" + option + "\" to SBD_OPTS");
   const int64_t msgwait = std::max(2 * timeout, NumberOfSbd(run.plan, kSbdMsgwait));
   changes.SetSbd(kSbdDiskWatchdog, std::to_string(timeout), "");
   changes.SetSbd(kSbdMsgwait, std::to_string(msgwait),
@@ -543,8 +546,8 @@ std::string DiagnoseWatchdogTimeout(const RunEvidence& run, Changes& changes) {
   if (run.plan.refuses_sbd || (run.plan.sbd.empty() && run.files.TurnsOff("have-watchdog"))) {
     changes.cib.SetProperty(kProperty, "0");
     return fmt::format(
-        "{}{} is set, but {} says that sbd does not run, so pacemaker shuts down; either enable "
-        "sbd and pass its settings to cmapsim, or disable the timeout",
+        "{}{} is set, but {} indicates that sbd is not running, so pacemaker shuts down; either "
+        "enable sbd and pass its settings to cmapsim, or disable the timeout",
         run.PlaceOfProperty(kProperty), kProperty,
         run.plan.refuses_sbd ? "the plan" : "have-watchdog=false");
   }
@@ -553,7 +556,7 @@ std::string DiagnoseWatchdogTimeout(const RunEvidence& run, Changes& changes) {
   if (given == 0 || given >= of_sbd * kSecond) return {};
   changes.cib.SetProperty(kProperty, fmt::format("{}s", 2 * of_sbd));
   return fmt::format(
-      "{}{} is {} s, which is below SBD_WATCHDOG_TIMEOUT of {} s, so pacemaker shuts down",
+      "{}{} is {} s, which is less than SBD_WATCHDOG_TIMEOUT ({} s), so pacemaker shuts down",
       run.PlaceOfProperty(kProperty), kProperty, given / kSecond, of_sbd);
 }
 
@@ -582,7 +585,7 @@ std::string DiagnoseFenceTimeout(const RunEvidence& run, Changes& changes) {
       changes.cib.SetProperty(name, enough);
     }
     return fmt::format(
-        "{}{} is {} s, but fencing with {} must wait for sbd's msgwait of {} s",
+        "{}{} is {} s, but fencing with {} takes at least {} s (sbd's msgwait)",
         has_own || text.empty() ? run.Place(device.primitive) : run.PlaceOfProperty(name), name,
         given / kSecond, device.id(), msgwait);
   }
@@ -629,9 +632,9 @@ constexpr RemedyRow kRemedyRows[] = {
      "wins the race. If that node dies, the delay adds to the failover time.",
      DiagnoseFenceRace},
     {"remedy.fence-loop", "fencing.loop", "a fence loop",
-     "A fenced node reboots, cannot reach the other node, and fences it in turn. To make it wait "
-     "instead, set wait_for_all, and replace no-quorum-policy=ignore with stop. Alternatively, do "
-     "not start the cluster at boot.",
+     "A fenced node reboots, cannot reach the other node, and fences it in turn. To make the "
+     "rebooted node wait instead, set wait_for_all, and replace no-quorum-policy=ignore with stop. "
+     "Alternatively, do not start the cluster at boot.",
      DiagnoseFenceLoop},
     {"remedy.two-nodes", "resource.nowhere,quorum.split", "no quorum",
      "In a two-node cluster, a single node has no majority. If the cluster has fence devices, set "
@@ -646,14 +649,14 @@ constexpr RemedyRow kRemedyRows[] = {
      DiagnoseSecondLink},
     {"remedy.no-fencing", "resource.once,fencing.fails", "a duplicated or stopped resource",
      "stonith-enabled is false, or a node has no fence device. A resource can then run on two "
-     "nodes at once, or never fail over. Set stonith-enabled=true, and add a device. Also "
-     "remove any node from the CIB that is not in corosync.conf, such as node1 from the package's "
-     "default configuration, because pacemaker would wait until it is fenced.",
+     "nodes at once, or never fail over. Set stonith-enabled=true, and add a device. If the CIB "
+     "has a node that is not in corosync.conf, such as node1 from the package's default "
+     "configuration, remove that node too. Otherwise pacemaker waits for it to be fenced.",
      DiagnoseNoFencing},
     {"remedy.host-list", "fencing.fails", "failed fencing",
-     "pcmk_host_list or pcmk_host_map contains a name that is not a node of the cluster. Use the "
-     "node names from corosync.conf in both. Each entry of pcmk_host_map has the form NODE:PORT, "
-     "where PORT is the name or port that the device uses for the node.",
+     "pcmk_host_list or pcmk_host_map contains a name that is not a node of the cluster. In both "
+     "parameters, use the node names from corosync.conf. Each entry of pcmk_host_map has the form "
+     "NODE:PORT, where PORT is the name or port that the device uses for the node.",
      DiagnoseHostList},
     {"remedy.leftover-ban", "resource.nowhere", "a stopped resource",
      "A cli-ban-* constraint is left over from an earlier move or ban, and prevents a resource "
@@ -666,8 +669,8 @@ constexpr RemedyRow kRemedyRows[] = {
      DiagnoseOnlyBoard},
     {"remedy.early-boot", "program.exit", "a node without pacemaker",
      "If a node reboots before its fencing is complete, it is notified of its own fencing, and its "
-     "pacemaker exits. Set SBD_DELAY_START to more than the time that fencing takes, and "
-     "TimeoutStartSec of sbd.service to more than that delay. Without sbd, delay the start of "
+     "pacemaker exits. Set SBD_DELAY_START to a delay that is longer than fencing takes, and make "
+     "TimeoutStartSec in sbd.service longer than that delay. Without sbd, delay the start of "
      "corosync at boot.",
      DiagnoseEarlyBoot},
     {"remedy.slow-disk", "fencing.all-off,fencing.fails", "a reset or failed fencing",
@@ -677,13 +680,14 @@ constexpr RemedyRow kRemedyRows[] = {
      "because fence agents do not pass -I.",
      DiagnoseSlowDisk},
     {"remedy.fence-timeout", "fencing.fails", "failed fencing",
-     "Fencing through the sbd disk takes at least msgwait. Unless stonith-timeout, or the device's "
-     "pcmk_reboot_timeout, is longer than that, every attempt times out. Raise that timeout.",
+     "Fencing through the sbd disk takes at least msgwait. If the fencing timeout is not longer "
+     "than msgwait, every attempt times out. Raise stonith-timeout, or the device's "
+     "pcmk_reboot_timeout if it is set.",
      DiagnoseFenceTimeout},
     {"remedy.watchdog-timeout", "program.exit", "a node without pacemaker",
      "pacemaker shuts down if stonith-watchdog-timeout is below SBD_WATCHDOG_TIMEOUT, or is set "
-     "although sbd does not run. Set it to twice SBD_WATCHDOG_TIMEOUT, or to 0 if you do not use "
-     "sbd.",
+     "although sbd does not run. Set the property to twice the value of SBD_WATCHDOG_TIMEOUT, or "
+     "to 0 if you do not use sbd.",
      DiagnoseWatchdogTimeout},
     {"remedy.no-monitor", "resource.nowhere", "an undetected failure",
      "Without a recurring monitor, pacemaker never detects that a resource has failed. Add a "

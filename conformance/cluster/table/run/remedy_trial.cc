@@ -21,7 +21,7 @@ namespace {
 // What the remedy costs in this row: a worse verdict or a longer outage. Empty: nothing.
 std::string CostOfRemedyIn(const FailureRow& now, const FailureRow& before) {
   if (now.severity > before.severity)
-    return "the verdict becomes " + now.verdict() + " if " + before.failure();
+    return "the verdict for \"" + before.failure() + "\" worsens to " + now.verdict();
   const Nanos more = (now.longest_outage_ms - before.longest_outage_ms) * kMillisecond;
   if (now.outage_lasts || before.outage_lasts || more < kSecond) return {};
   return "the outage is " + FormatTenths(more) + " longer if " + before.failure();

@@ -304,7 +304,7 @@ class TableRun {
       if (row.is_dispensable()) row = {row.planned, row.node, row.name, row.file};
       moved.push_back({&row});
     }
-    MakeRuns("starts on other nodes", moved);
+    MakeRuns("rows rerun on another node", moved);
   }
 
   // Drops the rows whose operation pacemaker has not run, because their failure has not happened.
@@ -314,7 +314,7 @@ class TableRun {
           !MissesOperation(row.planned, row.kept[0].trace))
         continue;
       progress_.Say("cmapsim: note: the row " + Quoted(row.name) +
-                    " is omitted, because pacemaker does not run that operation");
+                    " is omitted, because pacemaker never runs the operation that would fail");
       row.kept.clear();
     }
   }

@@ -24,9 +24,9 @@ namespace {
 constexpr std::string_view kResourceMetadata = R"(<?xml version="1.0"?>
 <resource-agent name="cmapsim" version="1.0">
 <version>1.0</version>
-<longdesc lang="en">Stands in for another agent, and keeps only its state.</longdesc>
-<shortdesc lang="en">Stand-in of cmapsim</shortdesc>
-<parameters><parameter name="unused"><longdesc lang="en">It has no effect.</longdesc>
+<longdesc lang="en">Replaces a real agent, and only records the state of the resource.</longdesc>
+<shortdesc lang="en">Stand-in agent of cmapsim</shortdesc>
+<parameters><parameter name="unused"><longdesc lang="en">This parameter has no effect.</longdesc>
 <shortdesc lang="en">No effect</shortdesc><content type="string"/></parameter></parameters>
 <actions>
 <action name="start" timeout="20s"/><action name="stop" timeout="20s"/>

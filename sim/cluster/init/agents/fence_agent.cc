@@ -22,20 +22,20 @@ struct FenceParameter {
   std::string_view meaning;
 };
 constexpr FenceParameter kFenceParameters[] = {
-    {"action", "reboot", "The action"},
+    {"action", "reboot", "The fencing action"},
     {"port", "", "The node to fence"},
     {"plug", "", "Alias for port"},
-    {"nodename", "", "Alias for port, which takes precedence"},
+    {"nodename", "", "Alias for port; overrides it if both are set"},
     {"delay", "0", "Seconds before the agent begins to fence"},
     {"duration", "1", "Seconds from the request until the power is off"},
     {"host", "", "The machine that hosts the device; by default every node can reach it"},
-    {"fails", "", "The actions that fail, or all"},
-    {"method", "power", "power, storage, sbd, kdump or ping"},
+    {"fails", "", "The actions that should fail, or \"all\""},
+    {"method", "power", "The fencing method: power, storage, sbd, kdump or ping"},
     {"devices", "", "The disks for the sbd method"},
     {"ping_targets", "", "The hosts for the ping method"},
     {"ping_maxfail", "0", "How many pings may fail"},
     {"timeout", "60", "The timeout of the kdump method, in seconds"},
-    {"resource", "", "The device's id in the CIB, for use in a plan's steps"}};
+    {"resource", "", "The id of the device in the CIB, by which plan steps refer to it"}};
 
 // How long an unreachable device is awaited, like the `login_timeout` of real agents.
 constexpr Nanos kLoginTimeout = 5 * kSecond;
@@ -63,9 +63,9 @@ class FenceAgent {
     if (action == "validate-all") return 0;
     const bool acts = action == "reboot" || action == "off" || action == "on";
     if (!acts && action != "monitor" && action != "list" && action != "status")
-      return Fail("the action is unknown");
+      return Fail("unknown action");
     const bool has_target = acts || action == "status";
-    if (has_target && FindTarget() < 0) return Fail("the node is unknown");
+    if (has_target && FindTarget() < 0) return Fail("unknown node");
     if (acts && action != "on") Sleep(DurationParameter("delay"));
     if (const std::string why = WhyDeviceIsUnusable(); !why.empty())
       return acts ? FailToFence(why) : Fail(why);
@@ -128,7 +128,8 @@ class FenceAgent {
         planned != nullptr ? AwaitFault(plan_, planned->id, action) : PartFault();
     Sleep(fault.delay);
     int host = MachineNamed(given_["host"]);
-    if (host < 0 && !given_["host"].empty()) return "the plan has no machine " + given_["host"];
+    if (host < 0 && !given_["host"].empty())
+      return "the plan has no machine named " + given_["host"];
     if (planned != nullptr && planned->host >= 0) host = planned->host;
     if (host >= 0 && !Reaches(host)) {
       Sleep(kLoginTimeout);
@@ -169,7 +170,7 @@ class FenceAgent {
       if (silent <= ParseNumber<int>(given_["ping_maxfail"]).value_or(0)) return 0;
       return FailToFence("a host does not answer pings");
     }
-    if (method != "sbd") return Fail("the method is unknown");
+    if (method != "sbd") return Fail("unknown method");
     RecordFencing(effect, given_["resource"]);
     const char* const message = effect == FenceEffect::kOff ? "off" : "reset";
     if (RunSbd({"message", MachineAt(target_).name.data(), message}) == 0) return 0;
@@ -218,8 +219,8 @@ class FenceAgent {
 
 std::string FenceMetadata(bool of_storage) {
   std::string text = R"(<?xml version="1.0"?>
-<resource-agent name="fence_cmapsim" shortdesc="Fence agent for the nodes of cmapsim">
-<longdesc>Switches the power of a simulated node.</longdesc>
+<resource-agent name="fence_cmapsim" shortdesc="Fence agent for simulated cmapsim nodes">
+<longdesc>Powers a simulated node on or off.</longdesc>
 <vendor-url/>
 <parameters>
 )";

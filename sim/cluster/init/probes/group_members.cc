@@ -166,7 +166,8 @@ void GroupMembers::Take(const ClusterStep& step) {
   const Request request = {GroupName::Of(step.group), step.verb == Verb::kJoin,
                            step.by_cpg_finalize};
   if (write(member.pipe[1], &request, sizeof request) != sizeof request)
-    Note(node_.index(), ev::Remark{"the process has too many pending steps, and skips this one"});
+    Note(node_.index(),
+         ev::Remark{"the test process skips this step, because it has too many pending steps"});
 }
 
 bool GroupMembers::HasJoined(const ClusterStep& step) const {

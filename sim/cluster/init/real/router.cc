@@ -161,7 +161,7 @@ ErrorOr<void> RunIp(const std::string& commands) {
   if (!child) return Error("ip: " + child.error() + "; install the package iproute2");
   if (AwaitEnd(*child) == 0) return {};
   const std::string said = errors.Read();
-  return Error("ip cannot set up a veth interface: " + said.substr(0, said.find('\n')));
+  return Error("ip(8) could not set up a veth interface: " + said.substr(0, said.find('\n')));
 }
 
 std::string HostsOfCluster() {
