@@ -86,13 +86,14 @@ std::string PayloadProblem(ValueType type, std::string_view payload) {
   const auto expected = [&advice](std::string_view otherwise) {
     return "; expected " + (advice.empty() ? std::string(otherwise) : advice);
   };
-  if (payload.starts_with(' ')) return "has a space after the colon" + expected("no space");
+  if (payload.starts_with(' '))
+    return "has a space after the colon" + (advice.empty() ? "; remove the space" : expected(""));
   const size_t star = payload.rfind('*');
   const bool repeats = FixedValueSize(type) == 0 && star != payload.npos &&
                        ParseNumber<uint64_t>(payload.substr(star + 1));
   if (repeats || payload.size() > kMaxValueSize) {
-    return "is too long, or repeats a multi-byte pattern; expected at most 16 MiB, as in "
-           "string:\"a\"*4096 or binary:61*512";
+    return "is too long or has an invalid repetition; a value is limited to 16 MiB, and * can "
+           "repeat only a single byte, as in string:\"a\"*4096 or binary:61*512";
   }
   switch (type) {
     case ValueType::kString:
@@ -100,8 +101,8 @@ std::string PayloadProblem(ValueType type, std::string_view payload) {
         return "is not enclosed in straight double quotes" + expected("string:\"text\"");
       }
       if (payload.size() < 2 || !payload.ends_with('"')) {
-        return "has no closing double quote; if the value contains # or a comma, enclose all of it "
-               "in single quotes: 'string:\"a, b\"'";
+        return "has no closing double quote; if the value contains # or a comma, enclose the whole "
+               "value in single quotes: 'string:\"a, b\"'";
       }
       return R"(contains a double quote or a backslash; write them as \x22 and \x5c)";
     case ValueType::kBinary:
@@ -110,9 +111,11 @@ std::string PayloadProblem(ValueType type, std::string_view payload) {
     case ValueType::kFloat:
     case ValueType::kDouble:
       return "is not a hexadecimal bit pattern" +
-             expected("one such as float:0x3f800000 or double:0x3ff0000000000000 (both 1.0)");
+             expected(
+                 "a value such as float:0x3f800000 or double:0x3ff0000000000000, which both mean "
+                 "1.0");
     case ValueType::kUnset:
-      return "has a value after the type; expected just unset";
+      return "has data after the type; the type \"unset\" takes no data";
     default:
       return (advice.empty() ? "is not valid for its type" : "is not a decimal number") +
              expected("an integer from " + RangeOf(type));
@@ -229,7 +232,7 @@ std::string ValueProblem(std::string_view text) {
   }
   const std::string_view payload = text.substr(separator + 1);
   if (text.substr(separator).starts_with("!"))
-    return "is not hexadecimal; expected two digits per byte after !";
+    return "is not hexadecimal; expected two digits per byte after the \"!\"";
   if (name == ValueTypeName(*type) && text[separator] == ':') return PayloadProblem(*type, payload);
   const std::string prefix = std::string(ValueTypeName(*type)) + ":";
   const std::string advice = SuggestedText(*type, payload);

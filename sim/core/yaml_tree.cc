@@ -53,7 +53,8 @@ void RefuseMisleadingScalar(const YAML::Mark& mark, bool plain, std::string_view
   }
   if (!plain) return;
   for (const std::string_view quote : {"\u201c", "\u201d", "\u201e", "\u2018", "\u2019"}) {
-    if (text.starts_with(quote)) throw Refusal{mark, "curly quote; expected \" or '"};
+    if (text.starts_with(quote))
+      throw Refusal{mark, "curly quotes are not allowed; use a straight quote (\" or ')"};
   }
   // Refuse an invisible character (2 or 3 bytes) only at either end: inside it may be intended.
   for (const size_t at : {size_t{0}, text.size() - 2, text.size() - 3}) {
@@ -87,16 +88,16 @@ class TreeBuilder : public YAML::EventHandler {
 
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t /*anchor*/) override {
     throw Refusal{mark,
-                  "YAML aliases are not supported; write out the value, or quote a string that "
-                  "starts with *"};
+                  "YAML aliases are not supported; write out the value, or add quotes if it is a "
+                  "string that starts with *"};
   }
 
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                 const std::string& value) override {
     if (HasHighByteEscape(source_, static_cast<size_t>(mark.pos))) {
       throw Refusal{mark,
-                    "in double quotes, an escape of \\x80 or above is a two-byte character; use "
-                    "single quotes to get one byte"};
+                    "in double quotes, YAML turns the escapes \\x80 to \\xff into two-byte "
+                    "characters; use single quotes to get a single byte"};
     }
     RefuseMisleadingScalar(mark, tag == "?", value);
     YamlNode node = MakeNode(YamlNode::Kind::kScalar, mark, tag, anchor);
@@ -122,11 +123,13 @@ class TreeBuilder : public YAML::EventHandler {
     if (++node_count_ > kMaxNodes)
       throw Refusal{mark, "too many YAML nodes; expected at most 4000000"};
     if (anchor != YAML::NullAnchor) {
-      throw Refusal{mark, "YAML anchors are not supported; quote a string that starts with &"};
+      throw Refusal{mark,
+                    "YAML anchors are not supported; a string that starts with & must be quoted"};
     }
     // yaml-cpp reports the tag "?" for a node without a tag, and "!" if that node is quoted.
     if (!tag.empty() && tag != "?" && tag != "!") {
-      throw Refusal{mark, "YAML tags are not supported; quote a string that starts with !"};
+      throw Refusal{mark,
+                    "YAML tags are not supported; a string that starts with ! must be quoted"};
     }
     YamlNode node;
     node.kind = kind;
@@ -171,7 +174,7 @@ void RefuseControlCharacters(std::string_view text) {
   for (const char c : text) {
     const auto byte = static_cast<uint8_t>(c);
     if ((byte < ' ' && c != '\t' && c != '\n' && c != '\r') || byte == 0x7f) {
-      throw Refusal{mark, "control character; write it as \\xNN"};
+      throw Refusal{mark, "unexpected control character; write it as \\xNN"};
     }
     ++mark.column;
     if (c == '\n') {
@@ -199,7 +202,7 @@ YamlNode Read(const std::string& text, size_t max_depth) {
     YAML::Mark mark;
     mark.line = second.line - 1;
     mark.column = second.column - 1;
-    throw Refusal{mark, "second YAML document; a file may contain only one"};
+    throw Refusal{mark, "unexpected second YAML document; a file may contain only one"};
   }
   return root;
 }

@@ -37,11 +37,12 @@ TEST(YamlTree, LimitsTheDepthOfNesting) {
 }
 
 TEST(YamlTree, RefusesAnchorsAliasesAndTags) {
-  EXPECT_EQ(ErrorOf("[&a 1, *a]"),
-            "a.yaml:1:2: YAML anchors are not supported; quote a string that starts with &");
+  EXPECT_EQ(
+      ErrorOf("[&a 1, *a]"),
+      "a.yaml:1:2: YAML anchors are not supported; a string that starts with & must be quoted");
   EXPECT_NE(ErrorOf("[*a]"), "no error");
   EXPECT_EQ(ErrorOf("!!binary aaaa"),
-            "a.yaml:1:1: YAML tags are not supported; quote a string that starts with !");
+            "a.yaml:1:1: YAML tags are not supported; a string that starts with ! must be quoted");
 }
 
 TEST(YamlTree, RequiresExactlyOneDocument) {
@@ -49,14 +50,15 @@ TEST(YamlTree, RequiresExactlyOneDocument) {
   EXPECT_EQ(ErrorOf("# nothing\n"),
             "a.yaml:1:1: the input is empty; expected fields of the form name: value");
   EXPECT_EQ(ErrorOf("a: 1\n---\na: 2\n"),
-            "a.yaml:3:1: second YAML document; a file may contain only one");
+            "a.yaml:3:1: unexpected second YAML document; a file may contain only one");
   EXPECT_EQ(ErrorOf("--- \na: 1\n"), "no error");
 }
 
 // yaml-cpp 0.7 reads \x04 as the end of the text. Without this check, the rest would be lost
 // without an error.
 TEST(YamlTree, RefusesControlCharacters) {
-  EXPECT_EQ(ErrorOf("a: 1\nb: \x04 2\n"), "a.yaml:2:4: control character; write it as \\xNN");
+  EXPECT_EQ(ErrorOf("a: 1\nb: \x04 2\n"),
+            "a.yaml:2:4: unexpected control character; write it as \\xNN");
   EXPECT_NE(ErrorOf(std::string_view("a: \0", 4)), "no error");
   EXPECT_EQ(ErrorOf("a:\t1\r\nb: 2\r\n"), "no error");
 }

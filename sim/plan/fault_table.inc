@@ -19,10 +19,10 @@ CMAPSIM_FAULT(kHostEnd, "host.*.end", kFails, kCalls, 0,
     "The nth call returns 0 (end of file).",
     .may_be_fair = false)
 CMAPSIM_FAULT(kHostReady, "host.*.ready", kFails, kCalls, CMAPSIM_F(kRevents),
-    "The nth call returns immediately, and reports `revents` for all its descriptors.",
+    "The nth call returns immediately, and reports `revents` for every descriptor that it polls.",
     .may_be_fair = false)
 CMAPSIM_FAULT(kHostSignal, "host.signal", kFails, kCalls, CMAPSIM_F(kSignal) | CMAPSIM_F(kCall),
-    "`signal` is delivered during the nth interposed call, or as it returns. With `call`, only that function is counted.",
+    "`signal` is delivered during the nth interposed call, or just as that call returns. If `call` is given, only calls to that function are counted.",
     .weight = 2000)
 CMAPSIM_FAULT(kHostClockJump, "host.clock.jump", kDelays, kReadings, CMAPSIM_F(kJump),
     "The wall clock jumps forward or back by `jump` before the nth clock reading.",
@@ -36,15 +36,15 @@ CMAPSIM_FAULT(kServiceReplyError, "service.reply.error", kAnswers, kRequests, CM
     "The service rejects the nth request with `error`.",
     .fair = {kErrorTryAgain, kErrorNoMemory}, .weight = 2000)
 CMAPSIM_FAULT(kServiceReplyId, "service.reply.id", kLies, kRequests, CMAPSIM_F(kNumber),
-    "The reply to the nth request has the message id `number`.")
+    "The message id in the reply to the nth request is replaced by `number`.")
 CMAPSIM_FAULT(kServiceReplySize, "service.reply.size", kLies, kRequests, CMAPSIM_F(kSize),
-    "The reply to the nth request falsely gives its size as `size`.")
+    "The size field in the reply to the nth request is replaced by `size`.")
 CMAPSIM_FAULT(kServiceReplyLength, "service.reply.length", kLies, kRequests, CMAPSIM_F(kSize),
-    "If the nth request is a get or an iter_next, its reply gives the value's length as `size`.")
+    "If the nth request is cmap_get or cmap_iter_next, the value length in its reply is replaced by `size`.")
 CMAPSIM_FAULT(kServiceReplyTruncate, "service.reply.truncate", kLies, kRequests, CMAPSIM_F(kSize),
     "The reply to the nth request is truncated to `size` bytes.")
 CMAPSIM_FAULT(kServiceReplyOversize, "service.reply.oversize", kLies, kRequests, CMAPSIM_F(kSize),
-    "The reply to the nth request is padded with zeros to `size` bytes. It is lost if it does not fit in the ring buffer or a datagram.")
+    "The reply to the nth request is padded with zeros to `size` bytes. If the padded reply does not fit in the ring buffer or in a datagram, it is lost.")
 CMAPSIM_FAULT(kServiceReplyGarbage, "service.reply.garbage", kLies, kRequests, 0,
     "The reply to the nth request is replaced by random bytes.")
 CMAPSIM_FAULT(kServiceReplyDrop, "service.reply.drop", kLies, kRequests, 0,
@@ -54,17 +54,17 @@ CMAPSIM_FAULT(kServiceReplyDuplicate, "service.reply.duplicate", kLies, kRequest
 CMAPSIM_FAULT(kServiceReplyReorder, "service.reply.reorder", kLies, kRequests, 0,
     "The reply to the nth request is sent before the events that the request caused.")
 CMAPSIM_FAULT(kServiceEventDelay, "service.event.delay", kDelaysEvents, kEvents, CMAPSIM_F(kDelay),
-    "The nth event, and later ones on its connection, are delayed by `delay`.")
+    "The nth event is delayed by `delay`, which also holds up later events on the same connection.")
 CMAPSIM_FAULT(kServiceEventId, "service.event.id", kLies, kEvents, CMAPSIM_F(kNumber),
-    "The nth event has the message id `number`.")
+    "The message id in the nth event is replaced by `number`.")
 CMAPSIM_FAULT(kServiceEventSize, "service.event.size", kLies, kEvents, CMAPSIM_F(kSize),
-    "The nth event falsely gives its size as `size`.")
+    "The size field in the nth event is replaced by `size`.")
 CMAPSIM_FAULT(kServiceEventLength, "service.event.length", kLies, kEvents, CMAPSIM_F(kSize),
-    "The nth event gives the new value's length as `size`.")
+    "The length of the new value in the nth event is replaced by `size`.")
 CMAPSIM_FAULT(kServiceEventTruncate, "service.event.truncate", kLies, kEvents, CMAPSIM_F(kSize),
     "The nth event is truncated to `size` bytes.")
 CMAPSIM_FAULT(kServiceEventOversize, "service.event.oversize", kLies, kEvents, CMAPSIM_F(kSize),
-    "The nth event is padded with zeros to `size` bytes. If it does not fit, it blocks all later events (shared memory) or is lost (sockets).")
+    "The nth event is padded with zeros to `size` bytes. An event that is too large to send blocks all later events over shared memory, and is lost over sockets.")
 CMAPSIM_FAULT(kServiceEventGarbage, "service.event.garbage", kLies, kEvents, 0,
     "The nth event is replaced by random bytes.")
 CMAPSIM_FAULT(kServiceEventDrop, "service.event.drop", kLies, kEvents, 0,
@@ -78,7 +78,7 @@ CMAPSIM_FAULT(kServiceRingGarbage, "service.ring.garbage", kLies, kChunks, 0,
 CMAPSIM_FAULT(kServiceAcceptDelay, "service.accept.delay", kDelays, kConnections, CMAPSIM_F(kDelay),
     "The answer to the nth connection request is delayed by `delay`.")
 CMAPSIM_FAULT(kServiceAcceptRefuse, "service.accept.refuse", kAnswers, kConnections, CMAPSIM_F(kErrno) | CMAPSIM_F(kFor),
-    "The service refuses the nth connection with `errno`. If `for` is given, it also refuses later attempts during that time, up to 1,000 in total.",
+    "The service refuses the nth connection with `errno`. If `for` is given, the service keeps refusing connections for that duration, up to 1,000 in total.",
     .swept = {EACCES, EAGAIN, EBADMSG, EINVAL, EMFILE, ENOBUFS, ENOMEM, EPERM, ETIMEDOUT},  // all of libqb's
     .checked = {EACCES, EAGAIN, ENOMEM, EMFILE}, .fair = {EAGAIN, ENOMEM}, .reported = {EACCES, EAGAIN, ENOMEM})
 CMAPSIM_FAULT(kServiceConnectionClose, "service.connection.close", kCuts, kRequests, 0,
@@ -94,15 +94,15 @@ CMAPSIM_FAULT(kServiceProcessStop, "service.process.stop", kStops, kRequests, 0,
 CMAPSIM_FAULT(kServiceProcessPause, "service.process.pause", kPauses, kRequests, CMAPSIM_F(kDelay),
     "The service is stopped at the nth request, and resumes after `delay`.")
 CMAPSIM_FAULT(kServiceMulticastRefuse, "service.multicast.refuse", kAnswers, kMulticasts, 0,
-    "The program's nth call of cpg_mcast_joined returns CS_ERR_TRY_AGAIN, as it does while corosync is synchronising.",
+    "The program's nth call to cpg_mcast_joined returns CS_ERR_TRY_AGAIN, as it does while corosync is synchronising.",
     .weight = 100)
 
 // A program's calls of libcmap. These rows stay last, because generators pick from those above.
 CMAPSIM_FAULT(kLibcmapError, "libcmap.call.error", kFails, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kError),
-    "The nth call of `function` that matches `key` returns `error`. It has no effect, and leaves its output arguments untouched.")
+    "The nth call to `function` whose key matches `key` returns `error`. The call has no effect, and leaves its output arguments untouched.")
 CMAPSIM_FAULT(kLibcmapDelay, "libcmap.call.delay", kDelays, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kDelay),
-    "The nth call of `function` that matches `key` is delayed by `delay`.")
+    "The nth call to `function` whose key matches `key` is delayed by `delay`.")
 CMAPSIM_FAULT(kLibcmapSignal, "libcmap.call.signal", kFails, kLibcmapCalls, CMAPSIM_F(kFunction) | CMAPSIM_F(kKey) | CMAPSIM_F(kSignal),
-    "`signal` is delivered to the calling thread during the nth call of `function` that matches `key`, or as it returns.")
+    "`signal` is delivered to the calling thread during the nth call to `function` whose key matches `key`, or just as that call returns.")
 
 #undef CMAPSIM_F

@@ -152,7 +152,7 @@ cs_error_t WatchHandle(Op function, Real real, cmap_handle_t handle, auto... /*o
                     std::to_string(call) + " " + g_world_client->program.name.data() +
                     " calls cmap_" + std::string(OpName(function)) + " with a handle that " +
                     (is_closed ? "it has already finalized" : "cmap_initialize never returned") +
-                    ", and gets CS_ERR_BAD_HANDLE\n");
+                    "; the call returns CS_ERR_BAD_HANDLE\n");
   return result;
 }
 

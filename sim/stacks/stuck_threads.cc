@@ -39,7 +39,7 @@ std::string TitleOfLocking(std::string_view thread, std::string_view call,
                            std::string_view holder) {
   return TitleOfWaiting(thread, call) + " for a mutex " +
          (holder.empty()     ? "whose owner has exited"
-          : holder == thread ? "that it holds itself"
+          : holder == thread ? "that it already holds"
                              : "that " + std::string(holder) + " holds");
 }
 

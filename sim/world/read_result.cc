@@ -120,7 +120,7 @@ ErrorOr<std::string> EndingOfAdopted(const WorldMemory& world, int status) {
   const WorldEnd how = world.end.how == WorldEnd::kNone ? world.end.closing : world.end.how.load();
   if (how == WorldEnd::kProcessor) return "hang";
   if (how == WorldEnd::kNone && !world.adopted.ended && !world.adopted.leaves) {
-    return Error("a process in the world was killed from outside");
+    return Error("a process in the world was killed from outside the simulation");
   }
   const bool has_own =
       how == WorldEnd::kNone && WIFEXITED(status) && world.adopted.ending[0] != '\0';

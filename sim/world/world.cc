@@ -312,7 +312,7 @@ ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   const bool by_itself = memory.end.how == WorldEnd::kNone;
   if (std::holds_alternative<OwnInitEntry>(spec_.entry)) {
     const std::string advice = "; use --real-time";
-    if (late) return Error("the library is stuck in a busy loop while being loaded" + advice);
+    if (late) return Error("the library entered a busy loop while it was being loaded" + advice);
     if (!by_itself) return Error(WhyEnded(memory) + advice);
     RunResult result;
     result.status = end.status;
@@ -324,7 +324,8 @@ ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   }
   if (std::string why = WhyNotBegun(); !why.empty()) return Error(std::move(why));
   const bool stopped = by_itself && (late || end.lost || end.status != 0);
-  if (stopped && !late) return Error("the first process in the world was killed from outside");
+  if (stopped && !late)
+    return Error("the first process in the world was killed from outside the simulation");
   auto result =
       ReadResult(memory, spec_, status, stopped ? "limit real-time" : "", host.name_of_call);
   if (result && log_) result->log = LogOf(memory, log_->Read(), host.name_of_call);

@@ -38,7 +38,7 @@ std::string CauseOfKill() {
            " during the run; free some memory, or raise the cgroup's memory limit";
   }
   return "the cause is unknown; check whether a time limit, a container limit or another process "
-         "kills processes on this machine, and then try again";
+         "is responsible, and try again";
 }
 
 }  // namespace core

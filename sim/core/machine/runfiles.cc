@@ -74,8 +74,8 @@ class PlainNames {
   ErrorOr<std::string> Of(const std::string& path) {
     const std::lock_guard lock(mutex_);
     const std::string problem = path +
-                                ": cannot preload a library whose path contains a space or a "
-                                "colon, and cannot create a link to it in /tmp";
+                                ": cannot preload this library, because its path contains a space "
+                                "or a colon and a link to it cannot be created in /tmp";
     if (owner_ == 0) {
       if (mkdtemp(directory_.data()) == nullptr) return SystemError(problem);
       owner_ = getpid();

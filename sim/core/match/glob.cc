@@ -69,14 +69,14 @@ class GlobSyntax {
     pattern += glob_[at_++];
     if (ReadPlain() >= low) return;
     Refuse(begin, "the range " + std::string(glob_.substr(begin, at_ - begin)) +
-                      " is empty; write the lower character first");
+                      " is empty; swap its first and last characters");
   }
 
   void ReadClass() {
     const size_t end = glob_.find(":]", at_ + 2);
     const std::string name(glob_.substr(at_ + 2, end - at_ - 2));
     if (end == glob_.npos || std::wctype(name.c_str()) == 0) {
-      return Refuse(at_, R"(invalid character class; expected one such as "[:digit:]")");
+      return Refuse(at_, R"(invalid character class; expected a class such as "[:digit:]")");
     }
     pattern.append("[:").append(name).append(":]");
     at_ = end + 2;

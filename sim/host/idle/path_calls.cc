@@ -74,7 +74,7 @@ int Reopen(VirtualHost& host, const PathEntry& entry, int flags) {
   const bool is_memfd =
       entry.status().st_nlink == 0 && Real().fcntl(RealDescriptorOf(host, fd), F_GET_SEALS) >= 0;
   if (!entry.Is(S_IFREG) || (!is_memfd && (flags & (O_ACCMODE | O_TRUNC)) != 0))
-    host.NeedWorld("to reopen a descriptor through /proc/self/fd");
+    host.NeedWorld("reopening a descriptor through /proc/self/fd");
   const int real = Real().openat(AT_FDCWD, path.c_str(), flags & ~O_CREAT);
   return AdoptRealDescriptor(host, real < 0 ? -errno : real, flags);
 }

@@ -127,7 +127,7 @@ int FailCommand(VirtualHost& host) {
 
 int QueueSignal(VirtualHost& host, pid_t process, int signal, sigval value) {
   if (process == host.processes().own() && value.sival_ptr != nullptr)
-    host.NeedWorld("sigqueue with a value to its own process");
+    host.NeedWorld("sigqueue that sends a value to the calling process");
   return process > 0 ? kill(process, signal) : FailWithErrno(ESRCH);
 }
 

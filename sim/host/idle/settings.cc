@@ -148,7 +148,7 @@ void ResetSimulatedSettings() {
 void RequireSizeWithinLimit(VirtualHost& host, off_t size) {
   const std::optional<rlimit>& limit = TheSettings().limits[RLIMIT_FSIZE];
   if (limit && static_cast<rlim_t>(size) > limit->rlim_cur)
-    host.NeedWorld("a file larger than its own RLIMIT_FSIZE");
+    host.NeedWorld("a file larger than the RLIMIT_FSIZE that the program set");
 }
 
 std::optional<long> ServeSettingCall(VirtualHost& host, const RealSystemCall& call) {

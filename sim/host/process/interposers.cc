@@ -85,8 +85,8 @@ ErrorOr<void> CheckInterposer(std::string_view place, const std::string& path,
   return Error(
       path + " does not export " + std::to_string(missing.size()) + " of the " +
       Count(all, "function") + " that it must intercept, such as " + missing.front() +
-      ", so cmapsim would miss calls. The file was linked incorrectly, or belongs to another "
-      "version; rebuild and reinstall cmapsim without linker options that hide symbols");
+      ", so calls to them would bypass the simulation. The file was linked incorrectly, or belongs "
+      "to another version; rebuild and reinstall cmapsim without linker options that hide symbols");
 }
 
 }  // namespace host

@@ -42,7 +42,7 @@ TEST(Releases, AMistakeNamesThoseThatThereAre) {
             "p:2:11: corosync \"3.1.5\" is not simulated; " + kExpectedVersions);
   EXPECT_EQ(
       VersionNamed("newest", [] { return ErrorOr<std::string>(); }),
-      "p:2:11: corosync \"newest\" is not simulated; " + kExpectedVersions + ", or installed");
+      "p:2:11: corosync \"newest\" is not simulated; " + kExpectedVersions + ", or \"installed\"");
   EXPECT_TRUE(
       VersionNamed("[3.1.7]").starts_with("p:2:11: a list is not allowed here; expected a c"));
 }

@@ -95,7 +95,7 @@ bool Joined::Read(const YamlNode& node) {
 Nanos Timeout::Read(const YamlNode& node) {
   constexpr Nanos kLongest = Nanos{0x7fffffff} * kMillisecond;  // poll(2) takes an int
   constexpr std::string_view kExpected =
-      "forever, or a whole number of milliseconds up to 2147483647ms";
+      "\"forever\", or a whole number of milliseconds up to 2147483647ms";
   const std::string_view text = ReadScalar(node, kExpected);
   if (text == "forever") return -1;
   const auto timeout_ns = ParseDuration(text);

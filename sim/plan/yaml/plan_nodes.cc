@@ -78,7 +78,9 @@ Nanos ReadDuration(const YamlNode& node) {
 std::string ReadKey(const YamlNode& node) {
   auto key = Unescape(ReadScalar(node, "a key"));
   if (!key)
-    FailExpected(node, "a key that uses backslashes only in \\xNN escapes (\\x5c is a backslash)");
+    FailExpected(node,
+                 "a key in which every backslash starts a \\xNN escape (write \\x5c for a literal "
+                 "backslash)");
   if (key->find('\0') != key->npos) FailExpected(node, "a key without null bytes");
   if (key->size() > kMaxKeySize) {
     FailExpected(node, "a key of at most " + std::to_string(kMaxKeySize) + " bytes");

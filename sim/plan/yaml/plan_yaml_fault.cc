@@ -50,8 +50,8 @@ void ReadProcess(const FieldMap& fields, Fault& fault) {
   if (node == nullptr) return;
   if (!RowOf(fault.kind).OfHost()) {
     Fail(fields.Name("process"), FaultName(fault) +
-                                     " counts the requests of all processes; the field \"process\" "
-                                     "is allowed only with host.* and libcmap.* faults");
+                                     " cannot be limited to one process; the field \"process\" is "
+                                     "allowed only with host.* and libcmap.* faults");
   }
   constexpr std::string_view kExpected =
       "a program name without a directory, such as corosync-cmapctl (up to 31 letters, digits and "

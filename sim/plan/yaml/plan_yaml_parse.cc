@@ -81,7 +81,7 @@ void PlanReader::ReadMember(const YamlNode& node, form::Own, std::optional<Value
 
 void CheckValue(const YamlNode& node, const Step& step) {
   if (!step.value && IsOtherStep(step))
-    FailExpected(node, "a value, because only the client can pass NULL");
+    FailExpected(node, "a value (only the client can pass NULL)");
   const auto type = TypeSetBy(step.op);
   if (!type) return;
   if (*type == ValueType::kString) {
@@ -242,7 +242,7 @@ void PlanReader::ReadStepField(StepField field, const YamlNode& node, Step& step
   if (field == StepField::kBy) CheckActor(node, step);
   if (field == StepField::kValue) CheckValue(node, step);
   if (field == StepField::kKey && !step.key && IsOtherStep(step)) {
-    FailExpected(node, "a key, because only the client can pass NULL");
+    FailExpected(node, "a key (only the client can pass NULL)");
   }
   if (field == StepField::kTask) {
     (step.op == Op::kStart ? starts_ : joins_).push_back({step.task, reading_task_, &node});
@@ -358,7 +358,7 @@ CorosyncRelease ReadRelease(const YamlNode& node, InstalledVersion installed) {
   if (const auto release = FindRelease(word)) return *release;
   if (word != "installed") {
     Fail(node, "corosync " + Quoted(word) + " is not simulated; expected " + expected +
-                   (installed != nullptr ? ", or installed" : ""));
+                   (installed != nullptr ? ", or \"installed\"" : ""));
   }
   if (installed == nullptr) {
     Fail(node,

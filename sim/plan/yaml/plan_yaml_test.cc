@@ -158,8 +158,8 @@ TEST(StepText, PollsForMillisecondsOrForEver) {
   EXPECT_EQ(StepOf("{op: poll, timeout: forever}").duration_ns, -1);
   EXPECT_EQ(StepOf("{op: poll, timeout: 5s}").duration_ns, 5 * kSecond);
   EXPECT_EQ(ErrorOfStep("{op: poll, timeout: 1us}"),
-            "21: invalid value \"1us\"; expected forever, or a whole number of milliseconds up to "
-            "2147483647ms");
+            "21: invalid value \"1us\"; expected \"forever\", or a whole number of milliseconds up "
+            "to 2147483647ms");
   EXPECT_NE(ErrorOfStep("{op: poll, timeout: 25d}"), "no error");
 }
 
@@ -240,8 +240,8 @@ TEST(StepMistake, IsANumberOutOfRange) {
 
 TEST(StepMistake, IsAnInvalidKeyOrValue) {
   EXPECT_EQ(ErrorOfStep("{op: get, key: 'a\\b'}"),
-            "16: invalid value \"a\\b\"; expected a key that uses backslashes only in \\xNN "
-            "escapes (\\x5c is a backslash)");
+            "16: invalid value \"a\\b\"; expected a key in which every backslash starts a \\xNN "
+            "escape (write \\x5c for a literal backslash)");
   EXPECT_NE(ErrorOfStep("{op: get, key: 'a\\x00'}"), "no error");
   EXPECT_NE(ErrorOfStep("{op: get, key: " + std::string(4097, 'a') + "}"), "no error");
   EXPECT_EQ(ErrorOfStep("{op: get, key: " + std::string(4096, 'a') + "}"), "no error");

@@ -53,7 +53,7 @@ std::string_view DriverCase::Ask(std::string_view line) {
 void DriverCase::HandleDriverLine(std::string_view line) {
   if (talks_) std::fprintf(stderr, "< %.*s\n", static_cast<int>(line.size()), line.data());
   if (line.starts_with(R"({"leave")")) {
-    if (!in_call_) Refuse("the driver sent \"leave\" without \"enter\"");
+    if (!in_call_) Refuse("the driver sent \"leave\" without a preceding \"enter\"");
     case_.LeaveClient();
     in_call_ = false;
   } else if (in_call_) {

@@ -132,7 +132,7 @@ class DriverProcess {
 
   void TakeLine() {
     if (case_ != nullptr) return case_->HandleDriverLine(written_);
-    if (said_hello_) Refuse("the driver wrote a line before it read a call: " + written_);
+    if (said_hello_) Refuse("the driver wrote a line although no call was pending: " + written_);
     auto hello = ReadHello(written_);
     if (!hello) RefuseDriver(hello.error());
     hello_ = std::move(*hello);

@@ -159,7 +159,8 @@ class RemoteCall {
     if (!fields.contains("data") || fields["data"].is_null()) return value;
     bytes = Bytes(fields, "data");
     value.data = bytes.data();
-    if (bytes.size() < value.len) Refuse(std::string(name) + ": data is shorter than len");
+    if (bytes.size() < value.len)
+      Refuse(std::string(name) + ": \"data\" has fewer bytes than \"len\" specifies");
     return value;
   }
 

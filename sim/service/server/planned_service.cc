@@ -100,7 +100,8 @@ void PlannedService::Say(const std::string& line) const {
 
 void PlannedService::ReportRefusedService(const std::string& service) const {
   if (options_.environment != nullptr) return options_.environment->OnRefused(service);
-  Say("refused a connection to corosync's " + service + " service: only cmap is available");
+  Say("refused a connection to corosync's " + service +
+      " service: only the cmap service is available");
 }
 
 tl::expected<void, std::string> PlannedService::Start() {

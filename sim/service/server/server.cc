@@ -113,9 +113,10 @@ tl::expected<void, std::string> Server::Bind() {
   }
   if (bind(listener_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
     if (errno != EADDRINUSE) return failed("bind");
-    return tl::unexpected("the name " + options_.name +
-                          " is already in use in this network namespace, perhaps by a real "
-                          "corosync; give a command after --, or use another --name");
+    return tl::unexpected(
+        "the name " + options_.name +
+        " is already in use in this network namespace, perhaps by a real corosync; pass a command "
+        "after -- to run it in a private namespace, or use another --name");
   }
   if (listen(listener_, SOMAXCONN) != 0) return failed("listen");
   sigset_t ends;

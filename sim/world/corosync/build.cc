@@ -42,7 +42,8 @@ ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name, const std::str
     const BuildTree tree = LookIntoTree(name);
     if (tree.daemon.empty()) {
       return Error(option + "=" + name + ": there is no daemon in this directory; looked for " +
-                   PlacesOfDaemon() + "; build it with make, or give the path of the executable");
+                   PlacesOfDaemon() +
+                   "; build corosync with make, or pass the path of the executable");
     }
     build.daemon = tree.daemon;
     build.libraries = tree.directories;
@@ -50,10 +51,11 @@ ErrorOr<CorosyncBuild> FindCorosyncBuild(const std::string& name, const std::str
   } else if (name == kMachinesCorosync) {
     const auto found = FindCorosync();
     if (!found) {
-      return Error(option +
-                   ": corosync is not installed; install the package corosync (run systemctl mask "
-                   "corosync first, or the daemon will start), or select a build with " +
-                   option + "=BUILD");
+      return Error(
+          option +
+          ": corosync is not installed; install the package corosync (first run `systemctl mask "
+          "corosync` to keep the daemon from starting), or select a build with " +
+          option + "=BUILD");
     }
     build.daemon = *found;
   } else if (access(name.c_str(), X_OK) != 0) {

@@ -73,10 +73,10 @@ bool IsSanitized(const std::string& file, const std::string& libraries) {
 ErrorOr<void> CheckSanitizers(const std::string& file, const std::string& libraries) {
   for (const std::string& one : FilesOfBuild(file, libraries)) {
     if (!NamesOneOf(one, {"__tsan_init", "__msan_init", "liblsan.so"})) continue;
-    return Error(
-        one +
-        " was built with -fsanitize=thread, memory or leak, which is not supported because a check "
-        "would miss defects; rebuild it with -fsanitize=address,undefined, or without a sanitizer");
+    return Error(one +
+                 " was built with -fsanitize=thread, memory or leak, but these sanitizers are not "
+                 "supported, because a check would miss defects; rebuild it with "
+                 "-fsanitize=address,undefined, or without a sanitizer");
   }
   return {};
 }

@@ -42,8 +42,8 @@ enum class BuildUser : uint8_t {
 [[nodiscard]] std::vector<std::string> SanitizerReportIn(std::string_view log);
 
 inline constexpr char kNoteOnSanitizers[] =
-    "cmapsim: note: the build uses a sanitizer; corosync's misaligned accesses and its leaks at "
-    "exit are treated as known defects";
+    "cmapsim: note: the build uses a sanitizer; reports of misaligned accesses and of leaks at "
+    "exit in corosync are treated as known defects";
 
 }  // namespace corosync
 }  // namespace cmapsim

@@ -81,8 +81,9 @@ ErrorOr<void> CheckPlanFor(const CorosyncSetup& setup, const Plan& plan, const s
         file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) + ")";
     if (std::ranges::count(kCan, step.op) == 0 || step.map != kIcmap) {
       return Error(name +
-                   " needs the simulated service; with --corosync, use only get, set, delete, inc, "
-                   "dec, initialize, finalize, service, signal, input, sync, member or reload");
+                   " needs the simulated service; with --corosync, the only supported operations "
+                   "are get, set, delete, inc, dec, initialize, finalize, service, signal, input, "
+                   "sync, member and reload");
     }
     for (const FirstKey& one : step.keys) {
       if (SettingOf(one.value)) continue;

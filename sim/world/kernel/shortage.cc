@@ -61,9 +61,10 @@ void GiveUpIfShmLacks(uint64_t bytes) {
   const uint64_t size = system.f_blocks * block / kMebi;
   const uint64_t wanted = size < 256 ? 512 : 2 * size;
   Message message = ShortageMessage();
-  message << "space in /dev/shm, which has " << size << " MiB; free some space, or enlarge it to "
-          << wanted << " MiB: docker run --shm-size=" << wanted
-          << "m, or mount -o remount,size=" << wanted << "m /dev/shm";
+  message << "space in /dev/shm, whose size is " << size
+          << " MiB; free some space, or enlarge it to " << wanted
+          << " MiB: docker run --shm-size=" << wanted << "m, or mount -o remount,size=" << wanted
+          << "m /dev/shm";
   GiveUp(message.view());
 }
 
@@ -116,7 +117,7 @@ void GiveUpIfShortOfMemory(uint64_t bytes) {
             << SoftLimit(by_addresses ? RLIMIT_AS : RLIMIT_DATA) / 1024
             << " KiB; raise it with ulimit " << (by_addresses ? "-v" : "-d");
   } else {
-    message << "free some, or raise vm.overcommit_ratio or vm.max_map_count";
+    message << "free some memory, or raise vm.overcommit_ratio or vm.max_map_count";
   }
   GiveUp(message.view());
 }
@@ -134,7 +135,7 @@ void GiveUpIfShortOfProcesses() {
   Message message = ShortageMessage();
   message << "a new process or thread; raise the process limit to "
           << static_cast<uint64_t>(2 * MostThreadsFor(TheNodes().count))
-          << ", both with ulimit -u and in the control group (docker run --pids-limit)";
+          << " with ulimit -u and also in the cgroup (docker run --pids-limit)";
   GiveUp(message.view());
 }
 

@@ -99,7 +99,8 @@ ErrorOr<void> AwaitReady(SandboxPurpose purpose, const Sandbox& sandbox) {
   }
   const std::string answer = SendText(sandbox.link, kDone) ? ReceiveText(sandbox.link) : "";
   if (answer == kDone) return {};
-  return Error(answer.empty() ? "the process in the new namespaces exited" : answer);
+  return Error(answer.empty() ? "the helper process in the new namespaces exited unexpectedly"
+                              : answer);
 }
 
 ErrorOr<Sandbox> ForkInto(SandboxPurpose purpose, NamespaceKind kind) {

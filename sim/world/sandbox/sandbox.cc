@@ -35,8 +35,8 @@ std::string Remedy(const std::string& refusal) {
     }
   }
   if (refusal.ends_with(strerror(ENOSPC))) {
-    return "there are too many namespaces, or they are nested too deeply; see "
-           "user.max_*_namespaces in sysctl -a";
+    return "there are too many namespaces, or they are nested too deeply; check the sysctl "
+           "settings user.max_*_namespaces";
   }
   return "in a container, allow unshare and mount, for example with docker run --security-opt "
          "seccomp=unconfined --security-opt apparmor=unconfined --cap-add SYS_ADMIN";

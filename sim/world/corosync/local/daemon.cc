@@ -151,8 +151,9 @@ ErrorOr<void> Daemon::Start() {
     if (!refused || crypto_ + 1 == kCryptos.size()) {
       if (refused && crypto_ > 0) {
         started.error() +=
-            "  the daemon does not start with encryption either; install the crypto plugin for its "
-            "knet library (Debian: libknet1), or build it with --enable-unencrypted\n";
+            "  the daemon also fails to start with encryption enabled; install the crypto plugin "
+            "for its knet library (Debian: libknet1), or build corosync with "
+            "--enable-unencrypted\n";
       }
       return started;
     }
@@ -292,8 +293,8 @@ ErrorOr<void> Daemon::Launch() {
     return Error(std::string("cannot execute /bin/sh: ") + strerror(launching.error));
   }
   return Error("cannot execute " + options_.binary + ": " + strerror(launching.error) +
-               "; install the package corosync (run systemctl mask corosync first, or the daemon "
-               "will start), or select a daemon with --corosync=PATH");
+               "; install the package corosync (first run `systemctl mask corosync` to keep the "
+               "daemon from starting), or select a daemon with --corosync=PATH");
 }
 
 ErrorOr<void> Daemon::WaitUntilReady() {

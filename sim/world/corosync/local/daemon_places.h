@@ -30,7 +30,7 @@ inline namespace corosync {
 [[nodiscard]] inline std::string NoLockDirectory(const std::string& directory,
                                                  const std::string& why) {
   return "cannot give corosync a private directory for its lock file, " + directory + ": " + why +
-         "; use a build whose --localstatedir is /var";
+         "; use a build that was configured with --localstatedir=/var";
 }
 
 }  // namespace corosync

@@ -26,7 +26,7 @@ void RequireIpcNamespace() {
   if (TheConfig().has_namespaces) return;
   Text<256> message(Me().program.data());
   message << " uses System V IPC or a message queue, which requires Linux namespaces; run it on a "
-             "machine that allows them (docs/reference/world.md#namespaces)";
+             "machine that allows namespaces (docs/reference/world.md#namespaces)";
   GiveUp(message.view());
 }
 

@@ -76,7 +76,8 @@ class DescriptorSaver {
   }
 
   OpenFile& AddUnshared(OpenFile::Kind kind, uint64_t value) const {
-    if (Syscall(SYS_fcntl, fd_, F_GETSIG) != 0) Refuse("descriptors share an epoll instance");
+    if (Syscall(SYS_fcntl, fd_, F_GETSIG) != 0)
+      Refuse("several descriptors refer to the same epoll instance");
     Syscall(SYS_fcntl, fd_, F_SETSIG, SIGIO);
     return Add(kind, 0, value);
   }

@@ -35,7 +35,7 @@ void SavePages(SavedRegion& region, long page_map) {
   constexpr uint64_t kPresent = uint64_t{1} << 63;
   constexpr uint64_t kSwappedOut = uint64_t{1} << 62;
   constexpr uint64_t kOfFile = uint64_t{1} << 61;
-  if (region.end - region.begin > kLargestRegion) Refuse("a process has too much memory");
+  if (region.end - region.begin > kLargestRegion) Refuse("a process uses too much memory");
   const bool has_file = region.file != nullptr || IsKernelRegion(region);
   const size_t first = TheImage().extents.size;
   bool is_readable = (region.rights & PROT_READ) != 0;

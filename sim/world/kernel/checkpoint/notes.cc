@@ -40,7 +40,7 @@ void NoteForCheckpoint(const Call& call) {
   }
   if (call.number == SYS_madvise &&
       (call.Int(2) == MADV_DONTFORK || call.Int(2) == MADV_WIPEONFORK)) {
-    NoteLastingObstacle("a process has memory that a fork does not copy");
+    NoteLastingObstacle("a process has memory that is not inherited across fork");
   }
 }
 

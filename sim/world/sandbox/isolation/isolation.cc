@@ -22,8 +22,8 @@ inline namespace sandbox {
 namespace {
 
 constexpr char kRemedy[] =
-    "; cmapsim needs namespaces or seccomp user notification (Linux 5.5); in a container, allow "
-    "one of them, for example with docker run --security-opt seccomp=unconfined";
+    "; cmapsim needs either namespaces or seccomp user notification (Linux 5.5); in a container, "
+    "allow one of them, for example with docker run --security-opt seccomp=unconfined";
 
 // Closes the command's own descriptors in the launcher. Otherwise a pipe that the command closes
 // would stay open here, and its reader would not see the end.
@@ -124,8 +124,10 @@ ErrorOr<void> Isolation::Start(const IsolatedStart& start) {
   }
   IsolatedEnd end;
   (void)Ended(end, -1);
-  return Error("cannot isolate programs from a real corosync on this machine: namespaces: " +
-               sandbox_.no_namespaces + "; seccomp: " + std::strerror(reply.error) + kRemedy);
+  return Error(
+      "cannot isolate programs from a real corosync on this machine: namespaces are unavailable (" +
+      sandbox_.no_namespaces + "), and so is seccomp (" + std::strerror(reply.error) + ")" +
+      kRemedy);
 }
 
 bool Isolation::Ended(IsolatedEnd& end, int timeout_ms) {

@@ -120,7 +120,7 @@ class Launcher {
     close(pipe[0]);
     if (said == kReady) return {};
     companion_ = -1;
-    return said.empty() ? "the service for the program exited unexpectedly" : said;
+    return said.empty() ? "the program's CMAP service exited unexpectedly" : said;
   }
 
   void Loop() {
