@@ -147,8 +147,8 @@ static void refuse_death_test(int argc, char** argv) {
   for (int i = 1; i < argc; ++i) {
     if (strncmp(argv[i], flag, sizeof flag - 1) != 0 || strchr(argv[i], '|') == NULL) continue;
     fputs(
-        "cmapsim: the death test was not run, because the test set the death test style to "
-        "threadsafe; include <cmapsim/gtest.hpp>\n",
+        "cmapsim: the death test was not run, because the test selects the \"threadsafe\" death "
+        "test style; include <cmapsim/gtest.hpp>, which switches to the \"fast\" style\n",
         stderr);
     dprintf(atoi(strrchr(argv[i], '|') + 1), "L");
     _exit(2);

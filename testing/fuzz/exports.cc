@@ -89,7 +89,9 @@ void RegisterVerdictAtExit() {
   if (std::ranges::any_of(files, &ConnectsToOtherService)) MarkOtherServicesUsed();
   if (!AdoptProgram(files)) return;
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
-    Refuse("the C library is linked before cmapsim-fuzz; move -lc after it, or omit -lc");
+    Refuse(
+        "the C library is linked before cmapsim-fuzz; move -lc to the end of the link line, or "
+        "omit it");
   for (const auto& [symbol, name] :
        {std::pair("__tsan_init", "ThreadSanitizer"), {"__msan_init", "MemorySanitizer"}}) {
     if (dlsym(RTLD_DEFAULT, symbol) == nullptr) continue;

@@ -118,7 +118,7 @@ void Fuzzer::SetTarget(const cmapsim_fuzz_target& given, InputFormat format) {
   if (!target) Refuse("cmapsim_fuzz_target: " + target.error());
   if ((given.faults & (CMAPSIM_ALLOCATIONS | CMAPSIM_MESSAGES)) != 0 && !host_.runs_process()) {
     Refuse(
-        std::string("cmapsim_fuzz_target: faults includes ") +
+        std::string("cmapsim_fuzz_target: `faults` includes ") +
         ((given.faults & CMAPSIM_ALLOCATIONS) != 0 ? "CMAPSIM_ALLOCATIONS" : "CMAPSIM_MESSAGES") +
         ", which requires building the target with cmapsim-cc");
   }

@@ -80,8 +80,9 @@ void RefuseWithStackTrace(const std::string& problem) {
 void WatchSystemCallsOrWarn() {
   static bool has_said = false;
   if (WatchThisThread(ClientCode::kFuzzTarget) || std::exchange(has_said, true)) return;
-  Say("note: cmapsim cannot monitor the client's system calls before Linux 5.11 or under valgrind, "
-      "so calls that it does not intercept in the C library will reach the real system");
+  Say("note: cmapsim cannot monitor the client's system calls on kernels older than Linux 5.11 or "
+      "under valgrind, so system calls that bypass the intercepted C library functions will reach "
+      "the real system");
 }
 
 void MarkOtherServicesUsed() { g_needs_corosync = true; }
@@ -98,15 +99,17 @@ std::string SuggestedFuzzCommand() {
 void RefuseCall(std::string_view lacking) {
   SetClient(Caller::kHarness);
   if (g_host->runs_process()) {
-    RefuseWithStackTrace("the program needs " + std::string(lacking) +
-                         ", which fuzzers built with cmapsim-cc do not simulate; run the program "
-                         "with arguments that avoid this, or fuzz an ordinary build with " +
-                         SuggestedFuzzCommand());
+    RefuseWithStackTrace(
+        "the program uses a feature that fuzzers built with cmapsim-cc do not simulate: " +
+        std::string(lacking) +
+        "; run the program with arguments that avoid this feature, or fuzz an ordinary build "
+        "with " +
+        SuggestedFuzzCommand());
   }
-  RefuseWithStackTrace("the client needs " + std::string(lacking) +
-                       ", which cmapsim/fuzz.h does not simulate; avoid this in the fuzz target, "
-                       "or fuzz the whole program with " +
-                       SuggestedFuzzCommand());
+  RefuseWithStackTrace(
+      "the client uses a feature that cmapsim/fuzz.h does not simulate: " + std::string(lacking) +
+      "; avoid this feature in the fuzz target, or fuzz the whole program with " +
+      SuggestedFuzzCommand());
 }
 
 }  // namespace fuzz

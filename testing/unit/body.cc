@@ -234,10 +234,9 @@ void Body::ChangeCluster(const char* function_name, const Step& step) {
   // If corosync rejects the new file, a client sees that in config.reload_status.
   if (answer == "CS_OK" || (step.op == Op::kReload && answer == "CS_ERR_INVALID_PARAM")) return;
   if (answer != "CS_ERR_NOT_EXIST") FailForMisuse(function_name, answer);
-  FailForMisuse(
-      function_name,
-      "invalid node id " + std::to_string(step.node) +
-          "; with the real corosync, use a node from the --config file other than the first");
+  FailForMisuse(function_name,
+                "invalid node id " + std::to_string(step.node) +
+                    "; with the real corosync, use any node in the --config file except the first");
 }
 
 const char* Body::Get(const char* key) {
@@ -309,9 +308,9 @@ void Body::ReportUnreachedFaults() {
   const bool is_complete = reports_.empty();
   for (const size_t i : NeverInjected(engine_.Trace(), faults.size())) {
     if (i < generated || faults[i].optional) continue;
-    const std::string text =
-        "fault " + FaultName(faults[i]) + TargetOf(faults[i]) +
-        " was never injected: either the test did not reach it, or it would have had no effect";
+    const std::string text = "fault " + FaultName(faults[i]) + TargetOf(faults[i]) +
+                             " was never injected: either the test did not reach the fault point, "
+                             "or the fault would have had no effect";
     if (is_complete && faults[i].nth != 0) {
       reports_.Add(CMAPSIM_FAILED, "", 0,
                    "The " + text +
@@ -327,7 +326,7 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
   const TestCall call;
   if (plan_.text == text && !text.empty() && !used_) return;  // restarted with this plan
   if (used_ || !plan_.text.empty() || engine_.HasConnected() || !engine_.IsProcessOfBody()) {
-    FailForMisuse(function_name, "call it only once, at the start of the test");
+    FailForMisuse(function_name, "this function can be called only once, at the start of the test");
   }
   auto plan = ParsePlan(text, name);
   if (!plan) FailForMisuse(function_name, plan.error());

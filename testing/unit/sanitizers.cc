@@ -174,7 +174,7 @@ void WatchAllocations() {
   if (g_program->lsan_check == nullptr) return;
   g_body_blocks = new std::unordered_set<uintptr_t>;
   if (g_program->install_hooks(&OnAllocation, &OnFree) == 0)
-    RefuseTests("cannot install allocation hooks: LeakSanitizer already has the maximum number");
+    RefuseTests("cannot install allocation hooks: LeakSanitizer's limit on hooks has been reached");
 }
 
 bool HasLeakedMemory() {

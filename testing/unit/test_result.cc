@@ -27,8 +27,8 @@ std::string MeaningOfEnding(const TraceEnding& ending) {
     case EndingKind::kDeadlock:
       return "The test is blocked, and no event is scheduled that could wake it";
     case EndingKind::kStall:
-      return "The test kept waiting, but nothing happened within the time limit (30 virtual days, "
-             "2 virtual hours with the real corosync, or the plan's horizon)";
+      return "The test kept waiting, but nothing happened within the time limit (the plan's "
+             "`horizon`; by default 30 virtual days, or 2 virtual hours with the real corosync)";
     case EndingKind::kLivelock:
       return "The test is in a busy loop that makes calls but never waits";
     case EndingKind::kHang:

@@ -17,7 +17,7 @@ ErrorOr<FirstKey> ReadKey(std::string_view entry) {
   if (const auto pasted = ReadCmapctlLine(entry); pasted && entry.find(' ') < entry.find('='))
     return Error("is in corosync-cmapctl's format; expected " + pasted->key + "=" + pasted->value);
   const size_t sign = entry.find('=');
-  if (sign == entry.npos) return Error("has no =; expected NAME=VALUE, such as app.a=uint32:1");
+  if (sign == entry.npos) return Error("has no \"=\"; expected NAME=VALUE, such as app.a=uint32:1");
   const std::string name(entry.substr(0, sign));
   if (!cmap::IsKeyName(name)) {
     return Error("has an invalid key name; expected 3 to 255 letters, digits and ._-/:");
@@ -71,16 +71,16 @@ ErrorOr<FuzzTarget> ReadTarget(const cmapsim_fuzz_target& given, InputFormat for
   FuzzTarget target = {
       .format = format, .first = {}, .keys = {}, .run = given.run, .settled = given.settled};
   if (given.run == nullptr)
-    return Error("run is NULL; set it to the function that runs the client");
+    return Error("`run` is NULL; set it to the function that runs the client");
   if (given.faults != CMAPSIM_NO_FAULTS && (given.faults & ~target.faults) != 0) {
-    return Error("faults is " + std::to_string(given.faults) +
+    return Error("`faults` is " + std::to_string(given.faults) +
                  "; expected 0, CMAPSIM_NO_FAULTS, or a combination of CMAPSIM_DELAYS | "
                  "CMAPSIM_SIGNALS | CMAPSIM_ERRORS | CMAPSIM_ALLOCATIONS | CMAPSIM_MESSAGES");
   }
   if (given.faults != 0) target.faults &= given.faults;
   // A value below 1 ms is refused, because the user has most likely meant seconds or milliseconds.
   if (given.reconnect_ns != 0 && (given.reconnect_ns < kMillisecond || given.reconnect_ns > kDay)) {
-    return Error("reconnect_ns is " + std::to_string(given.reconnect_ns) +
+    return Error("`reconnect_ns` is " + std::to_string(given.reconnect_ns) +
                  "; expected 0, or a time in nanoseconds between 1 ms and one day, such as 30 * "
                  "CMAPSIM_SECOND");
   }

@@ -160,7 +160,7 @@ TEST(Input, StoredOnesKeepTheirMeaning) {
 
 TEST(FuzzTarget, AWrongKeyIsNamedWithItsPlaceAndTheRightForm) {
   const std::pair<const char*, const char*> kCases[] = {
-      {"app.b", "keys[1], 'app.b', has no =; expected NAME=VALUE, such as app.a=uint32:1"},
+      {"app.b", "keys[1], 'app.b', has no \"=\"; expected NAME=VALUE, such as app.a=uint32:1"},
       {"app.b =uint8:1", "has an invalid key name; expected 3 to 255 letters"},
       {"app.b=uint8:256", "has a value that is not valid for its type; expected an integer from 0"},
       {"app.b=1", "has a value that "},

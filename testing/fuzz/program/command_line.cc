@@ -50,7 +50,8 @@ FuzzerCommand ReadFuzzerCommand(std::span<char*> words, bool has_main) {
           NeverFreedCopyOf("-max_len=" + std::to_string(std::max(longest, kUsualInput))));
     if (const size_t most = TheEngine().most_bytes;
         most > 0 && most < longest && !IsStartedByEngine())
-      Say("note: -max_len truncates stored inputs; the longest has " + Count(longest, "byte"));
+      Say("note: -max_len truncates some stored inputs; the longest input has " +
+          Count(longest, "byte"));
   }
   const bool lists_files = TheEngine().afl_counters != nullptr && !TheEngine().is_under_afl;
   // afl-fuzz passes each input in shared memory, also if its command has @@ for a file.

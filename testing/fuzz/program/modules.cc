@@ -121,8 +121,8 @@ extern "C" void* __wrap_dlopen(const char* path, int flags) {
   } else if (module.opens == 0) {
     if (module.has_blocks) {
       Refuse("the program loaded " + std::string(path) +
-             " again after dlclose, and cmapsim cannot run its constructors again; keep the module "
-             "loaded, or do not allocate memory in its constructors");
+             " a second time after dlclose, but cmapsim cannot rerun the module's constructors; "
+             "keep the module loaded, or do not allocate memory in its constructors");
     }
     module.fresh.Restore();
   }

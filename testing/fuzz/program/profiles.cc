@@ -22,7 +22,8 @@ std::vector<Memory> KeepProfileOf(const LoadedFile& library) {
     on_exit([](int /*status*/, void* function) { reinterpret_cast<int (*)()>(function)(); },
             write.data());
   } else {
-    Say("note: " + std::string(library.path()) + " is stripped, so its profile is not written");
+    Say("note: " + std::string(library.path()) +
+        " is stripped, so no coverage profile is written for it");
   }
   return {counters, file.Section("__llvm_prf_bits")};
 }

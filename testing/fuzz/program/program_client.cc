@@ -224,7 +224,7 @@ class ProgramClient : public Client {
 
   void EndPlan(RunningInput& input) final { leaks_ ? ProbeLeaks(input) : Stop(input); }
   [[noreturn]] void OnRealExit(RunningInput& /*input*/, int /*status*/) final {
-    RefuseCall("an exit inside the C library");
+    RefuseCall("a call to exit from inside the C library");
   }
 
  private:
@@ -243,7 +243,8 @@ void ProgramClient::ProbeLeaks(RunningInput& input) {
     if (const std::string finding = leaks_->Finding(); !finding.empty()) {
       input.later_steps().clear();
       input.RecordFactOutsidePlan(
-          "the fuzzer repeated these steps to detect the leak, so `cmapsim run` may not report it");
+          "the fuzzer repeated these steps to detect the leak, so `cmapsim run` may not report the "
+          "leak");
       input.Fail(finding, Stacks::kNone, {.frames = leaks_->Origin()});
     }
     Kill(input);

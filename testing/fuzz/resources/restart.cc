@@ -98,7 +98,8 @@ void RestartSearch(ProcessImage& image) {
   image.variables.emplace_back(kResumedVariable).append("=").append(std::to_string(memfd));
 
   RestoreStandardError();
-  Say("note: the search continues in a new process, to free the sanitizer's own memory");
+  Say("note: restarting the fuzzer to release the sanitizer's internal memory; the search "
+      "continues");
   // libFuzzer's timer survives execve(2), and its handler does not.
   constexpr itimerval kOff = {};
   setitimer(ITIMER_REAL, &kOff, nullptr);
@@ -157,7 +158,7 @@ void RestartIfMemoryIsShort(uint64_t threads) {
   const size_t repeated = TheStoredInputs().files().size() + image.corpus.size();
   if (std::cmp_greater(image.inputs, 2 * repeated)) return RestartSearch(image);
   if (grown_kib > free_kib / 8 * 7)
-    Refuse("the sanitizer's own memory use is close to -rss_limit_mb; raise that limit");
+    Refuse("the sanitizer's internal memory use is close to -rss_limit_mb; raise that limit");
 }
 
 size_t MutateAcrossRestarts(std::span<uint8_t> buffer, size_t size,

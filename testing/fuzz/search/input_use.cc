@@ -45,7 +45,7 @@ void RefuseUnlessGiven(uint8_t needed, const std::string& input) {
   }
   if (missing.empty()) return;
   Refuse(input + " was found with " + missing +
-         ", which this replay does not have; use the same settings as in the search" +
+         ", but this replay uses different settings; use the same settings as in the search" +
          (SharesEvidence() ? "" : ", and build with cmapsim-cc"));
 }
 
@@ -59,8 +59,8 @@ void NoteHeaderOfReplay(const ParsedInput& input) {
   // Only a program of cmapsim-cc has checked its stored inputs already.
   RefuseUnlessGiven(input.header.given, "an input");
   if (input.state == HeaderState::kDamaged && !std::exchange(has_noted_damage, true))
-    Say("note: an input has a damaged header, so the settings that it was found with (fault kinds, "
-        "plan and arguments) are unknown");
+    Say("note: an input has a damaged header, so its original settings (fault kinds, plan and "
+        "arguments) are unknown");
   const unsigned chosen = TheInputUse().header.faults;
   if (chosen != kAllFaultKinds && input.header.faults != chosen &&
       !std::exchange(has_noted_faults, true))

@@ -83,7 +83,7 @@ std::vector<std::string> SignsOfMissedCode() {
   if (!all.failed_start.view().empty() && !all.has_input_without_error) {
     const std::string peers(all.refused_peers.view());
     signs.push_back("the run without faults " + std::string(all.failed_start.view()) +
-                    ", and changing the keys did not help; " +
+                    ", and runs with other key values also failed; " +
                     (peers.empty() ? "check the program's arguments, keys and files"
                                    : "these connections were refused: " + peers));
   }
@@ -93,7 +93,9 @@ std::vector<std::string> SignsOfMissedCode() {
                     "not run child processes");
   }
   if (all.has_calls_on_both_sides)
-    signs.emplace_back("both sides of a fork call libcmap, but the fuzzer runs only one of them");
+    signs.emplace_back(
+        "both the parent and the child call libcmap after a fork, but the fuzzer runs only one of "
+        "them");
   if (all.has_unread_keys && !all.has_read_given_key)
     signs.emplace_back(
         "the client read none of the keys in `keys`, so fuzzing their values had no effect");
@@ -101,8 +103,8 @@ std::vector<std::string> SignsOfMissedCode() {
       SharesEvidence() ? FindUninstrumentedObjects() : std::vector<std::string>());
   if (!objects.empty()) {
     signs.push_back("the code in " + Few(objects, 8) +
-                    " is not instrumented, because another compiler built it; rebuild all objects "
-                    "with cmapsim-cc");
+                    " is not instrumented, because it was built with another compiler; rebuild all "
+                    "objects with cmapsim-cc");
   }
   return signs;
 }

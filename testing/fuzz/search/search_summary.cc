@@ -96,8 +96,8 @@ void SearchSummary::Print() const {
           stderr);
     PrintKeys("keys selected for fuzzing", listed_);
     return PrintKeys(
-        "the program also read these keys (to fuzz them, list them in `added_keys` of "
-        "CMAPSIM_FUZZ_PLAN)",
+        "the program also read these keys (to fuzz them, list them under `added_keys` in the "
+        "CMAPSIM_FUZZ_PLAN file)",
         unlisted_);
   }
   PrintKeys("the client read these keys, which were not fuzzed because they are not in `keys`",

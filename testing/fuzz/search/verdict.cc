@@ -35,9 +35,8 @@ constinit std::optional<RunEnding> g_other_ending;  // of the empty input
 std::string WhyNotConnected() {
   return std::string("nothing was tested, because no input connected to corosync; ") +
          (SearchSummary::Get().is_main()
-              ? "give the program the arguments (after --) that make it call cmap_initialize. If "
-                "it needs replies from another process, fuzz ordinary builds of both programs "
-                "with " +
+              ? "after --, pass the arguments that make the program call cmap_initialize. If it "
+                "needs replies from another process, fuzz ordinary builds of both programs with " +
                     SuggestedFuzzCommand() + ", where PROGRAM is a script that starts them"
               : "`run` must call the real libcmap's cmap_initialize, not a mock");
 }
@@ -49,9 +48,9 @@ std::string MissingEvidence(Moment moment) {
   const InputCounts& counts = summary.counts();
   if (!all.refusal().empty()) return std::string(all.refusal());
   if (g_has_empty_connected && !summary.has_learning_connected()) {
-    return "cannot detect which keys the program uses, because it connected in the fuzzer's "
-           "process but not in the learning runs; the program must start in the same way in a "
-           "child process";
+    return "cannot detect which keys the program uses, because it connected to corosync in the "
+           "fuzzer's own process but not in the learning runs, which use child processes; the "
+           "program must start up in the same way in both";
   }
   if (g_other_ending) {
     const std::string first = summary.empty_input().Text();
@@ -59,7 +58,7 @@ std::string MissingEvidence(Moment moment) {
     return "the program's behaviour depends on earlier inputs. The first run without faults " +
            first + ". A later one " + (again == first ? "made different libcmap calls" : again) +
            ". The program must not depend on state that persists between inputs, such as resource "
-           "limits, the locale, or a module that it loads late";
+           "limits, the locale, or a module that it loads on demand";
   }
   // A program with a main is judged from its first input on, because its learning runs have already
   // shown what the inputs will do.
@@ -73,13 +72,13 @@ std::string MissingEvidence(Moment moment) {
   if (!all.has_connected) return WhyNotConnected();
   if (SharesEvidence() && !all.has_counters) {
     return "the code that calls libcmap has no coverage instrumentation, so the fuzzer gets no "
-           "feedback; use cmapsim-cc to compile that code, not only to link it";
+           "feedback; compile that code with cmapsim-cc, because linking with it is not enough";
   }
   if (moment != Moment::kEndOfLongSearch) return {};
   if (summary.is_main() && counts.connected < counts.inputs / 100) {
-    return "almost nothing was tested, because fewer than 1 % of the inputs connected; the "
-           "program's startup must not depend on state that persists between inputs, such as "
-           "resource limits";
+    return "almost nothing was tested, because the program connected to corosync in fewer than 1 % "
+           "of the inputs; the program's startup must not depend on state that persists between "
+           "inputs, such as resource limits";
   }
   if (!summary.has_settled() || counts.settled > 0) return {};
   return "`settled` was never called, because `run` always returned too early; make `run` wait "
@@ -93,8 +92,8 @@ void PrintSummary() {
   PrintUnreachedCallbacks(IsStartedByEngine() ? CallbackNames::kOffsets : CallbackNames::kSource);
   if (all.aborts_after_helper > 0) {
     Say("warning: " + std::to_string(all.aborts_after_helper) +
-        " of the inputs aborted after starting a command or a child process, which the fuzzer does "
-        "not run");
+        " of the inputs aborted after trying to start a command or a child process; the fuzzer "
+        "does not run child processes");
   }
   if (all.awaiting_child == 0 && all.counts.connected > 0 && all.counts.called_back == 0 &&
       summary.empty_input().tested.was_stopped &&
@@ -233,8 +232,9 @@ void JudgeAtExit(int status) {
   // Refuse these aborts only now, because the rest of the search could still have made a finding.
   if (status == 0 && all.aborts_after_helper > 0 && !IsStartedByEngine()) {
     Refuse(
-        "the program aborted after `system`, `popen` or `fork`, which may be either a defect or an "
-        "effect of the simulation; build it without that call, or fuzz an ordinary build with " +
+        "the program aborted after `system`, `popen` or `fork`, which the fuzzer only simulates, "
+        "so the abort may not be a real defect; build the program without that call, or fuzz an "
+        "ordinary build with " +
         SuggestedFuzzCommand());
   }
 }

@@ -95,7 +95,7 @@ bool AwaitEndOfRing(std::string_view function, const ServiceConnection& connecti
     }
     if (!IsHeldForDevice(connection)) break;
     input.RecordFactOutsidePlan(
-        "corosync did not serve " + std::string(function) +
+        "corosync did not answer " + std::string(function) +
         " while a membership change was waiting for the quorum device to poll");
     input.ExtendPlan(TheDevice().usual_end_of_wait_ns());
     if (function == "cpg_mcast_joined") return false;

@@ -70,8 +70,8 @@ std::string_view Settling::Advice(RunningInput& input, EndingKind ending) {
     return ". A signal handler or SIG_IGN takes effect only if it is set inside `run`";
   if (ending != EndingKind::kDeadlock && ending != EndingKind::kStall) return {};
   if (!input.later_steps().empty()) {
-    return ". cmapsim killed corosync to end the input, but `run` did not return. A client that "
-           "survives the death of corosync needs a `settled` function to stop it";
+    return ". cmapsim killed corosync to end the input, but `run` did not return. If the client "
+           "keeps running after corosync dies, provide a `settled` function that stops the client";
   }
   if (!input.tested().has_settled || input.has_returned()) return {};
   return ". `settled` was called, but `run` did not return. `settled` runs in a separate thread, "

@@ -204,7 +204,9 @@ ErrorOr<BodyEnd> RunHosted(void (*body)(void* context), void* context, std::stri
   end.ending = RunEnding::Parse(EndingOf(end.trace)->words);
   // A sanitizer's report stands, even if the sanitizer has then made a call that was refused.
   if (!HasSanitizerReport(end.errors)) {
-    if (!engine.Lacking().empty()) return Error("a case needed " + std::string(engine.Lacking()));
+    if (!engine.Lacking().empty())
+      return Error("a case needed a feature that the virtual host does not provide: " +
+                   std::string(engine.Lacking()));
     const EndingKind kind = EndingOf(end.trace)->kind;
     if (!has_ended || kind == EndingKind::kLivelock || kind == EndingKind::kLimit)
       return Error("a case exceeded a limit of the virtual host");

@@ -198,7 +198,7 @@ void VirtualHostEngine::InheritRandomState() {
 
 ErrorOr<bool> VirtualHostEngine::BeginPlan(const Plan& plan) {
   if (host_.tasks().several() || Now() > kMicrosecond || host_.descriptors().open_count() > 0)
-    ExitForWorld("to load a plan after the start of the test");
+    ExitForWorld("loading a plan after the start of the test");
   std::ranges::for_each(plan.faults, &RequireExactFault);
   plan_ = WithDefaults(plan);
   keys_ = cmap::FirstKeysOf(plan_);

@@ -40,8 +40,9 @@ std::string WhyNoFuzzer() {
 }
 
 [[noreturn]] void RefuseNonFuzzer(const std::string& occasion) {
-  Refuse(std::string(program_invocation_name) + " " + occasion + ", but it is not a fuzzer: " +
-         WhyNoFuzzer() + ". Alternatively, fuzz an ordinary build with " + SuggestedFuzzCommand());
+  Refuse(std::string(program_invocation_name) + " " + occasion +
+         ", but it is not a working fuzzer: " + WhyNoFuzzer() +
+         ". Alternatively, fuzz an ordinary build with " + SuggestedFuzzCommand());
 }
 
 // libqb uses an abstract name, or a file in /run if /etc/libqb/force-filesystem-sockets exists.
