@@ -91,7 +91,8 @@ ErrorOr<std::array<Side, 2>> SplitIntoOldAndNew(const Side& files) {
     }
   }
   if (sides[1].empty() && sides[0].size() == files.size())
-    return Error("all files are shards of one search; pass the results of a second search too");
+    return Error(
+        "all files are shards of the same search; also pass the results of a second search");
   return sides;
 }
 
@@ -157,7 +158,7 @@ Command AddCompare(CommandLine& line, const std::string& findings_directory) {
       line.AddSubcommand("compare", "Compare two result files and report what changed");
   compare
       .AddOption("results", takes::kResults, *paths,
-                 "OLD.json and NEW.json; for a sharded search, the files of all its shards")
+                 "OLD.json and NEW.json; for a sharded search, pass the files of all shards")
       .Required();
   compare.SetFooter(
       "Write the result files with the --json option of check, sweep, fuzz or cluster.\n"

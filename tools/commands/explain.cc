@@ -69,13 +69,14 @@ std::string ExplainFault(std::string_view name) {
   const FaultRow& row = *FindFaultRow(name);
   std::string text = std::string(name) + "\n" + std::string(row.sentence) + "\n";
   if (row.Lies()) {
-    text += "A correct service never does this: the fault tests robustness.\n";
+    text += "A correct service never does this; the fault only tests the client's robustness.\n";
   }
   const Fault example = ExampleFault(name);
   if (row.kind == FaultKind::kHostErrno && name == FaultName(example)) {
-    text += "\nerrnos in its manual page: " + ErrnoNames(DocumentedErrnos(example.call)) +
-            "\nother errnos that libqb or corosync translates: " +
-            ErrnoNames(RobustnessErrnos(example.call)) + "\n";
+    text +=
+        "\nerrno values in the call's manual page: " + ErrnoNames(DocumentedErrnos(example.call)) +
+        "\nother errno values that libqb or corosync translates to error codes: " +
+        ErrnoNames(RobustnessErrnos(example.call)) + "\n";
   }
   text += "\nin a plan:\n  faults:\n    - ";
   AppendFault(example, text);
@@ -145,8 +146,8 @@ std::string ListClusterClauses(const std::string& word) {
     }
     text += "\nto report only findings of this clause:\n  cmapsim cluster --clause=" +
             std::string(clause.id) +
-            " PLAN\nto accept them, add this to the plan:\n  allow: " + std::string(clause.id) +
-            "\n";
+            " PLAN\nto accept such findings, add this to the plan:\n  allow: " +
+            std::string(clause.id) + "\n";
   }
   return WrapLines(text, kWidth);
 }
@@ -189,8 +190,8 @@ std::string DescribeUnknownWord(const std::string& word) {
   for (const std::string_view id : known) {
     if (id.find(word) != std::string_view::npos) within += "\n  " + std::string(id);
   }
-  return message + (within.empty() ? "; `cmapsim explain '*'` lists all of them"
-                                   : "; these names contain it:" + within);
+  return message + (within.empty() ? "; `cmapsim explain '*'` lists all names"
+                                   : "; these names contain that text:" + within);
 }
 
 constexpr std::string_view kAllSituations = "situations";

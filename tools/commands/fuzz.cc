@@ -111,7 +111,7 @@ std::string FormatFuzzStatistics(const FuzzState& state, double seconds) {
   const auto rate =
       static_cast<int64_t>(static_cast<double>(state.runs) / std::max(seconds, 0.001));
   return Count(state.runs, "run") + ", " + std::to_string(rate) + " per second; " +
-         Count(state.corpus, "case") + " with new coverage, the last in run " +
+         Count(state.corpus, "case") + " with new coverage, most recently in run " +
          std::to_string(state.last_new);
 }
 
@@ -202,7 +202,7 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
       line.AddSubcommand("fuzz", "Search for combinations of faults that break a program");
   fuzz.SetForms({.usual = kFuzzProgram,
                  .with_cluster = kFuzzClusters,
-                 .of_clusters = "Search for failures that break a cluster"});
+                 .of_clusters = "Search for combinations of failures that break a cluster"});
   AddSearchOptions(fuzz, options->search);
   AddClusterRules(fuzz);
   fuzz.OnlyFor(kFuzzClusters);
@@ -210,13 +210,13 @@ Command AddFuzz(CommandLine& line, const std::string& findings_directory) {
                  "Cluster to test: a cluster plan, or the cluster's corosync.conf, CIB and sbd "
                  "settings (default: generate clusters)");
   fuzz.AddOption("--faults", "GLOB,...", options->faults,
-                 "If a cluster is given, inject only the steps whose names match, such as "
-                 "'cut,kill*' (default: *)");
+                 "If a cluster is given, inject only the steps whose names match one of these "
+                 "globs, such as 'cut,kill*' (default: *)");
   AddProgramOptions(fuzz, options->program);
   fuzz.AddOption("--corpus", takes::kDirectory, options->corpus,
                  "Run the cases in this directory first, and save cases with new coverage there");
   fuzz.AddOption("--expectations", takes::kInputFile, options->program.expectations.file,
-                 "Conditions that every run must meet, and known findings");
+                 "File with known findings and with conditions that every run must meet");
   DeclareFuzzRules(fuzz);
   fuzz.SetFooter(
       "The same seed and the same corpus give the same runs.\n\n"

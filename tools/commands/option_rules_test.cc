@@ -223,8 +223,8 @@ TEST_F(OptionRulesTest, AMissingPathIsRefusedWithTheNearestOne) {
   EXPECT_EQ(ParsedUse({"replay", "plan/whol.yaml"}).refusal,
             "plan plan/whol.yaml: No such file or directory; did you mean \"plans/whole.yaml\"?");
   EXPECT_EQ(ParsedUse({"check", "--corosync-library-dir=plans:3/other/lib"}).refusal,
-            "--corosync-library-dir=3/other/lib: No such file or directory; the path exists only "
-            "up to 3");
+            "--corosync-library-dir=3/other/lib: No such file or directory; the longest existing "
+            "part of the path is 3");
   EXPECT_EQ(ParsedUse({"check", "--corosync-library-dir=plans/whole.yaml"}).refusal,
             "--corosync-library-dir=plans/whole.yaml: Not a directory");
   for (const char* const plan : {"-", "plans/whole.yaml", "fixtures/plans/scenarios/whole.yaml"})

@@ -26,9 +26,10 @@ constexpr std::string_view kOnlySimulated =
 ErrorOr<void> CheckPlanSuitsProgram(const Plan& plan, const std::string& file) {
   for (const Step& step : plan.steps) {
     if (IsOtherStep(step)) continue;
-    return Error(file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) +
-                 ") is a client step, but here the program is the client; use only `by: peer`, "
-                 "service, signal and input steps, scheduled with `after`");
+    return Error(
+        file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) +
+        ") is a client step, but here the program is the client; use only peer steps (`by: peer`) "
+        "and the operations `service`, `signal` and `input`, and schedule them with `after`");
   }
   if (!plan.tasks.empty()) {
     return Error(file +
@@ -44,8 +45,8 @@ ErrorOr<void> CheckLibcmapFaults(const Plan& plan, const std::string& file) {
   for (const Fault& fault : plan.faults) {
     if (!RowOf(fault.kind).OfLibcmap()) continue;
     return Error(file + ": " + FaultName(fault) +
-                 " is only for programs and unit tests, but this plan has client steps; use host "
-                 "or service faults");
+                 " can be used only with programs and unit tests, but this plan has client steps; "
+                 "use host or service faults");
   }
   return {};
 }
@@ -63,9 +64,10 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
       .Required();
   AddTargetOptions(command, options.target);
   command.AllowAlone("--corosync", kMachinesCorosync);
-  command.AddChoice("--service", {"sim", "corosync", "served"}, options.service,
-                    "CMAP service to use: simulated, real corosync, or the service of `cmapsim "
-                    "serve` (default: sim, or corosync if --corosync is given)");
+  command.AddChoice(
+      "--service", {"sim", "corosync", "served"}, options.service,
+      "CMAP service to use: sim (simulated), corosync (the real daemon), or served (the server "
+      "that `cmapsim serve` runs). The default is sim, or corosync if --corosync is given");
 }
 
 ErrorOr<Plan> ReadPlan(const std::string& path, std::vector<std::string>* notes) {
@@ -76,7 +78,7 @@ ErrorOr<Plan> ReadPlan(const std::string& path, std::vector<std::string>* notes)
     notes != nullptr ? notes->push_back(note) : Inform("cmapsim: note: " + note);
   if (plan) return CheckLibcmapFaults(*plan, path).map([&] { return std::move(*plan); });
   if (!IsClusterPlan(*text)) return plan;
-  return Error(path + ": is a cluster plan; use `cmapsim cluster` or --cluster");
+  return Error(path + ": this is a cluster plan; use `cmapsim cluster` or --cluster");
 }
 
 ErrorOr<Plan> ReadProgramPlan(const std::string& path, std::vector<std::string>* notes) {
@@ -109,10 +111,11 @@ OpenedTarget OpenTargetOf(const TestSetup& setup, const PlanOptions& options, co
   if (!setup.service_command.empty()) {
     if (IsOnlySimulated(plan)) return Error(options.plan + std::string(kOnlySimulated));
     if (!setup.SupportsTransport(plan.transport)) {
-      Inform(fmt::format(
-          "cmapsim: note: {}: `transport: {}` has no effect: the service supports only {}",
-          options.plan, TransportName(plan.transport),
-          TransportName(setup.service.transports.front())));
+      Inform(
+          fmt::format("cmapsim: note: {}: `transport: {}` has no effect, because the service "
+                      "supports only `transport: {}`",
+                      options.plan, TransportName(plan.transport),
+                      TransportName(setup.service.transports.front())));
     }
     return setup.OpenLive(plan.transport);
   }

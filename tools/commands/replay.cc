@@ -56,7 +56,7 @@ bool IsDigest(std::string_view text) {
 ErrorOr<void> CheckExpectation(const std::string& text) {
   if (text.empty() || IsDigest(text) || ParseEnding(text)) return {};
   return Error("--expect=" + text +
-               ": is neither an ending nor a digest of 64 hexadecimal digits; " +
+               ": the value is neither an ending nor a digest of 64 hexadecimal digits; " +
                Suggestion(text.substr(0, text.find(' ')), EndingNames()));
 }
 
@@ -236,20 +236,20 @@ Command AddReplay(CommandLine& line) {
   CommandLine& replay = line.AddSubcommand("replay", "Run a plan and print its trace and digest");
   AddPlanOptions(replay, options->run);
   replay.AddChoice("--level", {"host", "api"}, options->level,
-                   "Level of detail in the trace: api shows libcmap calls, and host adds "
+                   "Level of detail in the trace: \"api\" shows libcmap calls, and \"host\" adds "
                    "interposed C library calls and thread switches (default: host)");
   replay.AddOption("--expect", "ENDING|DIGEST", options->expect,
                    "Exit with 1 unless the run has this ending, such as finished or \"crash "
                    "SIGSEGV\", or its trace has this digest");
   replay.AddOption("--config", takes::kInputFile, options->configuration,
-                   "Configuration file for --corosync; only with a program");
+                   "Configuration file for --corosync; can be used only with a program");
   AddDebugOptions(replay, options->debug);
   replay.TakeProgram(options->program);
   DeclareReplayRules(replay);
   replay.SetFooter(
       "To use a program as the client instead of the plan's steps, append -- PROGRAM ARG...\n\n"
       "Exit status:\n"
-      "  0  the run matches --expect; without --expect, the plan was run, even if it crashed\n"
+      "  0  the run matches --expect; without --expect, the plan ran (a crash also gives 0)\n"
       "  1  the run does not match --expect\n"
       "  2  a usage error or a bad plan; without --expect, also a run that reached a limit\n\n"
       "Examples:\n"

@@ -38,9 +38,9 @@ ErrorOr<std::string> FormatResultsAs(const std::vector<ResultFile>& files, const
   const bool has_cluster_results =
       all.searches.empty() && std::ranges::all_of(all.targets, IsClusterRecord);
   if (!traces.empty() && (!has_cluster_results || format != "html")) {
-    return Error(traces.front().title +
-                 ": a cluster trace can only be shown with --format=html, and can only be combined "
-                 "with cluster results");
+    return Error(
+        traces.front().title +
+        ": a cluster trace needs --format=html, and can be combined only with cluster results");
   }
   if (format == "html" && has_cluster_results && !(all.targets.empty() && traces.empty()))
     return PageOfClusters(files, traces);
@@ -137,8 +137,9 @@ Command AddReport(CommandLine& line, const std::string& findings_directory) {
   report.AddOption(
       "--findings", takes::kDirectory, options->findings,
       "Directory into which the plans of merged shards are extracted (default: cmapsim-findings)");
-  report.AddFlag("--strict", options->strict,
-                 "Exit with the status of the merged search, or with 2 if it is not complete");
+  report.AddFlag(
+      "--strict", options->strict,
+      "Exit with the status of the merged search, or with 2 if that search is not complete");
   DeclareReportRules(report);
   report.SetFooter(
       "Shards of the same search are merged, and may be given in any order.\n"

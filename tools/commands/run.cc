@@ -123,19 +123,19 @@ std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& re
         "--dump-keys: the keys are unknown, because the program was terminated from outside");
   if (run.missed_events) {
     notes.emplace_back(
-        "the program tracks keys, but never read an event; call cmap_dispatch when the descriptor "
-        "from cmap_fd_get is readable");
+        "the program added a tracker but never read an event; call cmap_dispatch when the "
+        "descriptor from cmap_fd_get is readable");
   }
   std::string services;
   for (const std::string& name : run.refused) AddListed(services, name);
   if (!services.empty()) {
-    notes.push_back("the program tried to use corosync's " + services +
-                    ", but only CMAP is simulated; use --corosync to get all services");
+    notes.push_back("the program tried to use other corosync services (" + services +
+                    "), but only CMAP is simulated; use --corosync to get all services");
   }
   if (run.connections_left > 0) {
     notes.push_back(std::to_string(run.connections_left) +
                     (run.connections_left == 1 ? " connection was" : " connections were") +
-                    " open when the program ended: it did not call cmap_finalize");
+                    " open when the program ended, because it did not call cmap_finalize");
   }
   return notes;
 }
@@ -303,7 +303,7 @@ int Run(const CommandLine& line, RunOptions options) {
     if (const auto status = RunProgram(options, *plan, *bounds, *variables)) return *status;
     Inform("cmapsim: note: " + options.program.front() +
            " started a test program, so it is restarted outside the simulation; use "
-           "--env=CMAPSIM_TESTS=1 to start it only once");
+           "--env=CMAPSIM_TESTS=1 to avoid the restart");
   }
   if (auto kept = line.CheckRules({{kWithTestProgram, true}}); !kept) return FailWith(kept.error());
   return RunOwnTests(options, *file, std::move(*variables), /*is_wrapper=*/!has_tests);
@@ -322,10 +322,11 @@ Command AddRun(CommandLine& line) {
                 "Write the trace to PATH, including interposed calls");
   run.AddFlag("--nth", options->list_calls,
               "Number the interposed calls in the trace, for use as a fault's `nth`");
-  run.AddRepeatable(
-      "--env", "NAME=VALUE", options->variables,
-      "Set an environment variable; a bare NAME passes on its current value; repeatable");
-  run.AddFlag("--real-time", options->real_time, "Let virtual time pass no faster than real time");
+  run.AddRepeatable("--env", "NAME=VALUE", options->variables,
+                    "Set an environment variable; NAME without a value keeps the variable's "
+                    "current value; repeatable");
+  run.AddFlag("--real-time", options->real_time,
+              "Keep the virtual clock from running faster than real time");
   AddBoundOptions(run, options->bounds);
   run.AddFlag("--pass-status", options->pass_status,
               "Exit with the program's status, or 128 plus the signal number after a crash");
@@ -337,11 +338,12 @@ Command AddRun(CommandLine& line) {
               "Print the final keys, in the format of a plan's initial keys");
   run.AddOption("--world-log", takes::kPath, options->world_log, "Log every system call to PATH");
   run.AddOption("--same-as", takes::kInputFile, options->same_as,
-                "Report the first system call that differs from an earlier --world-log");
+                "Compare the run with an earlier --world-log file, and report the first system "
+                "call that differs");
   AddDebugOptions(run, options->debug);
   AddCorosyncOptions(run, options->corosync);
   run.AddOption("program", "PROGRAM ARG...", options->program,
-                "After --: the program and its arguments")
+                "Program to run and its arguments, given after --")
       .Required();
   DeclareRunRules(run);
   run.SetFooter(

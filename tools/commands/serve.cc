@@ -58,8 +58,8 @@ ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {
   for (const Step& step : plan.steps) {
     if (IsOtherStep(step) && step.op != Op::kSignal && step.op != Op::kInput) continue;
     return Error(file + ": step " + std::to_string(step.id) + " (" + std::string(OpName(step.op)) +
-                 ") is a client step, but here the clients are real programs; use only `by: peer` "
-                 "and service steps");
+                 ") is a client step, but here the clients are real programs; use only peer steps "
+                 "(`by: peer`) and service steps");
   }
   if (!plan.tasks.empty()) {
     return Error(
@@ -128,9 +128,10 @@ int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::s
   const auto isolation =
       Isolation::Enter({.companion = std::cref(service), .companion_first = true});
   if (!isolation) {
-    return FailWith("cannot create namespaces for " + command.front() + ": " + isolation.error() +
-                    "; allow namespaces in the container (docker run --security-opt "
-                    "seccomp=unconfined --cap-add SYS_ADMIN), or run serve without a command");
+    return FailWith(
+        "cannot create namespaces for " + command.front() + ": " + isolation.error() +
+        "; allow namespaces in the container (docker run --security-opt seccomp=unconfined "
+        "--cap-add SYS_ADMIN), or run `cmapsim serve` without a command");
   }
   const IsolatedStart start = {
       .program = *program,
@@ -159,14 +160,15 @@ std::vector<std::string> ControlLinesToSend(const std::vector<std::string>& text
 // Sends the lines to a running `cmapsim serve`, and prints the answers.
 int SendControlLines(const ServeOptions& options) {
   const std::vector<std::string> lines = ControlLinesToSend(options.tell);
-  if (lines.empty()) return FailWith("--tell: the line is empty; expected a step, a fault or dump");
+  if (lines.empty())
+    return FailWith("--tell: the line is empty; expected a step, a fault or \"dump\"");
   const char* variable = std::getenv(kControlVariable);
   const std::string path =
       options.control.empty() && variable != nullptr ? variable : options.control;
   if (path.empty()) {
     return FailWith(
-        std::string("--tell needs a control socket: pass --control=PATH, or run it under cmapsim "
-                    "serve -- COMMAND"));
+        std::string("--tell needs a control socket: pass --control=PATH, or run this command under "
+                    "`cmapsim serve -- COMMAND`"));
   }
   sockaddr_un address = {};
   address.sun_family = AF_UNIX;
@@ -235,7 +237,7 @@ Command AddServe(CommandLine& line) {
       "--tell", "LINE", options->tell,
       "Send LINE to the control socket of a running service and print the answer; repeatable");
   serve.AddOption("command", "COMMAND ARG...", options->command,
-                  "After --: a command to run with the service, in private namespaces");
+                  "Command to run with the service in private namespaces, given after --");
   DeclareServeRules(serve);
   serve.SetFooter(
       "With a command, the service stops when the command exits, and cmapsim returns its status.\n"

@@ -140,7 +140,7 @@ class ShrinkRun {
     std::fprintf(stderr, "cmapsim: shrunk from %s to %zu after trying %s%s\n",
                  Count(steps, "step").c_str(), CountSteps(small.plan),
                  Count(small.tried, "plan").c_str(),
-                 small.complete ? "" : "; stopped by --seconds");
+                 small.complete ? "" : "; the time limit (--seconds) was reached");
     std::string head = "# shows: " + name_ + "\n# on: " + target_.info().name + "\n";
     if (still == nullptr) {
       Inform("cmapsim: note: the shrunk plan did not reproduce the failure when it was rerun");
@@ -227,7 +227,7 @@ Command AddShrink(CommandLine& line) {
                    "Write the plan to PATH (default: standard output)");
   shrink.AddOption(
       "--c-program", takes::kPath, options->c_program,
-      "If possible, also write a C program to PATH that reproduces the finding using only libcmap");
+      "If possible, also write to PATH a C program that reproduces the finding using only libcmap");
   shrink.AlsoFor(kShrinkCluster, {"plan", "--corosync", "--corosync-library-dir", "--writable",
                                   "--clause", "--output"});
   DeclareShrinkRules(shrink);

@@ -141,8 +141,8 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (options.plans.empty() && options.scenario.empty() && options.target.library.empty() &&
       !options.documented_only && !options.wrong_service) {
     return Error(
-        "a plan or a program is required: expected PLAN, or -- PROGRAM; --scenario='*' sweeps the "
-        "conformance scenarios");
+        "a plan or a program is required; pass PLAN or -- PROGRAM, or use --scenario='*' to sweep "
+        "the conformance scenarios");
   }
   if (auto ready = CheckSearchOptions(search); !ready) return Error(ready.error());
   const auto scenarios = ChooseScenarios(options);
@@ -225,17 +225,18 @@ ErrorOr<int> Run(SweepCommandOptions& options) {
 Command AddSweep(CommandLine& line, const std::string& findings_directory) {
   auto options = std::make_shared<SweepCommandOptions>();
   options->search.findings = findings_directory;
-  CommandLine& sweep = line.AddSubcommand(
-      "sweep", "Inject every fault at every point of a program's run, or of a plan");
-  sweep.SetForms({kSweepPlans, kSweepProgram, kSweepCluster,
-                  "Inject each failure in a cluster plan at each phase of each membership change"});
+  CommandLine& sweep =
+      line.AddSubcommand("sweep", "Inject every fault at every fault point of a program or plan");
+  sweep.SetForms(
+      {kSweepPlans, kSweepProgram, kSweepCluster,
+       "Inject each failure of a cluster plan at every phase of every membership change"});
   sweep.OnlyFor(kSweepPlans | kSweepCluster);
   sweep.AddOption("file", takes::kPlan, options->plans, "Plan files; - reads standard input");
   sweep.OnlyFor(kSweepPlans);
   sweep.AddOption("--library", takes::kInputPath, options->target.library,
                   "Client library to test (default: the installed libcmap.so.4)");
   sweep.AddOption("--scenario", "GLOB", options->scenario,
-                  "Sweep the conformance scenarios whose name matches");
+                  "Sweep the conformance scenarios whose names match GLOB");
   sweep.AddFlag("--documented-only", options->documented_only,
                 "Inject only the errno values that each call's manual page lists");
   sweep.AddFlag("--wrong-service", options->wrong_service,
@@ -243,24 +244,24 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
   sweep.OnlyFor(kSweepPlans | kSweepProgram);
   sweep.AddFlag("--pairs", options->of_program.pairs,
                 "Also inject every ordered pair of faults, one pair per run");
-  sweep.AddChoice(
-      "--transport", {"shm", "socket", "both"}, options->of_program.transport,
-      "libqb transport (default: both for plans; for a program, the one in --plan, or shm)");
+  sweep.AddChoice("--transport", {"shm", "socket", "both"}, options->of_program.transport,
+                  "IPC transport of libqb (default for plans: both; default for a program: the "
+                  "transport in --plan, or shm)");
   sweep.AddFlag("--every-point", options->of_program.every_point,
-                "Also test repeated fault points, which are otherwise skipped for programs and for "
-                "plans with more than 100 steps. For daemons, inject all faults instead of a "
-                "sample, but still skip repeated points");
+                "Also test repeated fault points; by default they are skipped for programs and for "
+                "plans with more than 100 steps. For a daemon, this option injects all faults "
+                "instead of a sample, but repeated points are still skipped");
   sweep.AddOption("--expectations", takes::kInputFile,
                   options->of_program.program.expectations.file,
-                  "Known findings of the target (default: those of corosync 3.1); for programs: "
-                  "conditions that every run must meet, and known findings");
+                  "File with the target's known findings (default: those of corosync 3.1); for a "
+                  "program, the file can also list conditions that every run must meet");
   AddSearchOptions(sweep, options->search);
   AddClusterRules(sweep);
   AddProgramSweepOptions(sweep, options->of_program);
   sweep.AlsoFor(kSweepPlans, {"--writable"});
   DeclareSweepRules(sweep);
   sweep.SetFooter(
-      "Give a program and its arguments after -- to find the faults that break it.\n\n"
+      "To find the faults that break a program, pass the program and its arguments after --.\n\n"
       "Examples:\n"
       "  cmapsim sweep -- corosync-cmapctl -g totem.version\n"
       "  cmapsim sweep --scenario='ONE/one-pending' --transport=shm --documented-only\n"

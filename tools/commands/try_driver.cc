@@ -232,8 +232,8 @@ int Run(const DriverTestOptions& options) {
 
 Command AddDriverTest(CommandLine& line) {
   auto options = std::make_shared<DriverTestOptions>();
-  CommandLine& test =
-      line.AddSubcommand("driver-test", "Test a driver for another language, function by function");
+  CommandLine& test = line.AddSubcommand(
+      "driver-test", "Test the driver of a language binding, one function at a time");
   test.TakeProgram(options->program);
   test.AddChoice("--transport", {"shm", "socket"}, options->transport,
                  "IPC transport of libqb (default: shm)");

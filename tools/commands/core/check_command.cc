@@ -51,8 +51,10 @@ ErrorOr<void> WriteExpectations(const CheckCommandOptions& options, const CheckO
   for (const std::string& change : update->changes) Inform(change);
   WarnOfExcusedCrashes(update->expectations, path);
   if (std::ranges::any_of(outcome.reports, &TargetReport::cases_left_out)) {
-    Inform("cmapsim: note: some cases were skipped after others crashed or hung, so a check with " +
-           path + " may find more failures; if so, run --update-expectations again");
+    Inform(
+        "cmapsim: note: some cases were skipped after others crashed or hung, so the next check "
+        "that uses " +
+        path + " may find more failures; if so, run --update-expectations again");
   }
   Inform("expectations: " + path + ", " + Count(update->changes.size(), "change"));
   return WriteOutput(path, update->text);

@@ -304,10 +304,10 @@ std::string CommandLine::DescribeOtherForm() const {
     const std::string option = "--" + one.option_->get_lnames().front();
     if (has_cluster_) return option + " cannot be used with --cluster";
     if ((one.forms_ & forms_.with_program) != 0)
-      return option + " is only for " + name() + "s of programs; add -- PROGRAM";
+      return option + " can be used only with a program; add -- PROGRAM";
     if ((one.forms_ & forms_.usual) != 0)
-      return option + " is only for " + name() + "s of plans; it cannot be used with a program";
-    return option + " is only for clusters; add --cluster";
+      return option + " can be used only with plans, not with a program";
+    return option + " can be used only with clusters; add --cluster";
   }
   return {};
 }

@@ -16,7 +16,7 @@ int FailWith(const std::string& message) {
       message.ends_with("fork" + refusal) || message.ends_with("clone" + refusal);
   Inform(g_speaker + (": " + message) +
          (lacks_processes
-              ? "; allow 1024 processes, both with ulimit -u and in the cgroup's pids.max"
+              ? "; raise the process limit to 1024 with ulimit -u and also in the cgroup (pids.max)"
               : ""));
   return kProblem;
 }

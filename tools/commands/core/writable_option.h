@@ -8,8 +8,8 @@ namespace cmapsim {
 inline namespace tools {
 
 inline constexpr char kNoteOnOverlay[] =
-    "cmapsim: the plan is generated, so writes go to a temporary overlay, except in --writable "
-    "directories";
+    "cmapsim: this is a generated plan, so file writes go to a temporary overlay, except in "
+    "--writable directories";
 
 inline void AddWritableOption(CommandLine& line) {
   line.AddRepeatable(

@@ -76,18 +76,19 @@ std::string WhyNotReached(const DebugStop& place) {
   switch (place.kind) {
     case DebugStop::kWrong:
       return who +
-             " neither crashes nor hangs; to stop it elsewhere, use --gdb=fault, --gdb=end or "
+             " did not crash or hang; to stop it elsewhere, use --gdb=fault, --gdb=end or "
              "--gdb=TIME";
     case DebugStop::kCrash:
-      return who + " does not crash";
+      return who + " did not crash";
     case DebugStop::kFault:
-      return "no fault is injected";
+      return "no fault was injected";
     case DebugStop::kEnd:
-      return who + " does not exit by itself";
+      return who + " did not exit by itself";
     case DebugStop::kTime:
-      return "the run ends before that time";
+      return "the run ended before that time";
     default:
-      return "the trace has no such line, or the line is part of its summary";
+      return "the trace has no such line, or the line belongs to the summary at the end of the "
+             "trace";
   }
 }
 

@@ -66,9 +66,9 @@ DebugStop UseStepIfPlanHasNoFault(const Plan& plan, DebugStop place) {
 
 void AddDebugOptions(CommandLine& line, DebugOptions& options) {
   line.AddFlag("--gdb", "PLACE", options.place, kWhereItGoesWrong,
-               "Stop the run in gdb where it fails, or at PLACE: crash, fault, end, a time such as "
-               "12.5s, line=N of the trace, or clause=ID for a library; append ,node=NAME or "
-               ",process=NAME to select a process");
+               "Stop the run in gdb at the failure, or at PLACE, which is crash, fault, end, a "
+               "time such as 12.5s, line=N (a line of the trace) or clause=ID (libraries only); "
+               "append \",node=NAME\" or \",process=NAME\" to select a process");
   line.AddOption("--core", takes::kPath, options.core,
                  "Write a core file of the crashing process to PATH");
 }
@@ -236,8 +236,8 @@ void Debugger::OnStop(WorldStop& stop) {
   if (stop.reason() == StopReason::kEnd && stop.state().interrupts &&
       session_.Interrupt(stop.subject())) {
     Inform(
-        "cmapsim: interrupted, because the process reached --cpu-limit without making a system "
-        "call");
+        "cmapsim: the process was interrupted, because it reached --cpu-limit without making a "
+        "system call");
     return stop.request().Add(StopReason::kEnd);
   }
   if (!options_.core.empty()) core_.OnStop(stop);

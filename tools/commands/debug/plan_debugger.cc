@@ -134,7 +134,7 @@ class PlanDebugger : public WorkerDebugger {
           "process=corosync with a real service");
     if (!place.clause.empty() && ClauseRegister::Get().Find(place.clause) == nullptr) {
       return Error("unknown clause " + Quoted(place.clause) + NearestClauseHint(place.clause) +
-                   " (`cmapsim explain '*'` lists them)");
+                   " (`cmapsim explain '*'` lists all clauses)");
     }
     auto line = LineOfPlace(place, lines_, observations_);
     if (!line) return Error(line.error());
@@ -222,9 +222,9 @@ class PlanDebugger : public WorkerDebugger {
       return session_.Open(stop, stop.subject(), DescribeWantedLine(), FunctionCalledIn(wanted()));
     session_.Open(stop, FindServiceThread(stop),
                   DescribeWantedLine() +
-                      "\ncmapsim: if corosync has debug symbols, "
-                      "`rbreak ^message_handler_req_lib_cmap` and `continue` stop at the request "
-                      "handler; to debug the library instead, use process=client");
+                      "\ncmapsim: to stop in the request handler, enter `rbreak "
+                      "^message_handler_req_lib_cmap` and then `continue` (corosync needs debug "
+                      "symbols); to debug the library instead, use process=client");
   }
 
   GdbSession& session_;
@@ -250,8 +250,8 @@ ErrorOr<std::string> RunPlanInGdb(Target& target, const Plan& plan, TraceLevel l
   if (worker == nullptr || !target.info().schedules_client() ||
       (simulated != nullptr && simulated->has_needed_world())) {
     return Error(simulated == nullptr
-                     ? "--gdb: cannot debug a driver or a run in real time; debug a library in "
-                       "virtual time, or pass a C program generated from the plan after --"
+                     ? "--gdb: cannot debug a driver or a real-time run; debug a library in "
+                       "virtual time, or generate a C program from the plan and pass it after --"
                      : "--gdb: this library must run in a world; use --service=served and "
                        "--gdb=PLACE,process=client");
   }

@@ -100,8 +100,8 @@ void AddExpectationOptions(CommandLine& line, ExpectationOptions& options) {
       "after a fault, a status that reports an error is also accepted)");
   line.AddOption(
       "--check", takes::kCommand, options.check,
-      "Shell command that checks each run of the program, and exits with 0 if it passes; the run's "
-      "files are in $CMAPSIM_OUTPUT, $CMAPSIM_KEYS and $CMAPSIM_TRACE");
+      "Shell command that checks each run of the program and exits with 0 if the run passes; the "
+      "paths of the run's files are in $CMAPSIM_OUTPUT, $CMAPSIM_KEYS and $CMAPSIM_TRACE");
   line.AddRepeatable("--ignore", "RE", options.ignored,
                      "Ignore lines that match RE when comparing the program's output; repeatable");
 }

@@ -161,7 +161,8 @@ void Relocation::WritePlans() const {
   for (const auto& [path, text] : kept_) {
     if (auto written = WriteFindingFile(path, text); !written)
       return Inform(
-          "cmapsim: note: the plans could not be extracted, and are only in the report: " +
+          "cmapsim: note: the plans could not be extracted to files, so they are available only in "
+          "the report: " +
           written.error());
   }
 }

@@ -352,7 +352,7 @@ std::optional<std::string> WhyFilterJudgesNothing(const Session& session) {
     if (!why_skipped) why_skipped = end.reason;
   }
   if (why_skipped) return "the filter selects only tests that are skipped: " + *why_skipped;
-  return "the filter matches no test; --gtest_list_tests lists them";
+  return "the filter matches no test; use --gtest_list_tests to list the tests";
 }
 
 // Derives the exit status as `check` does. `all_passed` is what GoogleTest says.

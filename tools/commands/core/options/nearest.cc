@@ -56,7 +56,8 @@ std::string NearestPathHint(const std::string& path) {
     } else if (const auto near = NearestOf(name.string(), NamesInDirectory(root / found))) {
       found /= *near;
     } else {
-      return unchanged.empty() ? "" : "; the path exists only up to " + unchanged.string();
+      return unchanged.empty() ? ""
+                               : "; the longest existing part of the path is " + unchanged.string();
     }
   }
   return found == unchanged ? "" : DidYouMean(found);

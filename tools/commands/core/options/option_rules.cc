@@ -57,11 +57,11 @@ void DeclareReplayRules(CommandLine& line) {
   line.Excludes({"--real-time"}, {kWithProgram}, "use `cmapsim run --real-time` instead");
   line.Needs({"--core"}, {kWithProgram}, "core files are not supported for a library; use --gdb");
   line.Needs({"--config"}, {kWithProgram},
-             "the client steps of a plan need corosync's default initial keys");
+             "a plan that tests a library relies on corosync's default initial keys");
   DeclareConfigRule(line);
   line.Excludes({"--gdb"}, {"--driver", "--real-time"},
-                "gdb needs a library that runs in virtual time; to debug a C program generated "
-                "from the plan, pass that program after --");
+                "gdb can debug only a library that runs in virtual time; alternatively, generate a "
+                "C program from the plan and pass it after --");
   DeclarePlanRules(line);
 }
 

@@ -14,7 +14,7 @@ inline namespace tools {
 // Facts for CommandLine::CheckRules.
 inline constexpr std::string_view kInBazelTest = "a Bazel test";
 inline constexpr std::string_view kOnlyEarlierFaults =
-    "a sweep that only repeats faults with --again";
+    "a sweep that only repeats earlier faults (--again)";
 inline constexpr std::string_view kResultsOfShards = "sharded results";
 inline constexpr std::string_view kWithTestProgram = "a cmapsim test program";
 

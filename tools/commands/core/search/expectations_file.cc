@@ -11,11 +11,11 @@ inline namespace tools {
 void WarnOfExcusedCrashes(const Expectations& expectations, const std::string& path) {
   for (const Expectation& entry : expectations.list()) {
     if (!entry.ExcusesEveryCrash()) continue;
-    Inform(
-        fmt::format("cmapsim: warning: {}:{}: this entry specifies neither a fault nor a "
-                    "situation, so it hides every crash that violates {}; fix the crash or, if "
-                    "only a fault causes it, replace the entry by using --update-expectations",
-                    path, entry.line, entry.clause));
+    Inform(fmt::format(
+        "cmapsim: warning: {}:{}: this entry specifies neither a fault nor a situation, so it "
+        "hides every crash that violates {}; fix the crash, or use --update-expectations to "
+        "replace the entry if the crash occurs only after a fault",
+        path, entry.line, entry.clause));
   }
 }
 

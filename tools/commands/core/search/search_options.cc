@@ -72,11 +72,11 @@ constexpr OptionRow kOptionRows[] = {
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--reference", takes::kBuild, o.reference,
                       line.forms().all() == kRunCluster
-                          ? "Repeat all --runs on this reference build, and report whether the two "
+                          ? "Repeat every run on this reference build, and report whether the two "
                             "builds differ"
-                          : "Reference build; a finding in a generated plan counts only if it is "
-                            "less frequent in the reference build (default: the daemon of "
-                            "--baseline, or the installed one)");
+                          : "Reference build; a finding in a generated plan is reported only if it "
+                            "occurs less often with this build (default: the daemon recorded in "
+                            "--baseline, or the installed corosync)");
      }},
     // `check` and `shrink` are missing here, because they already have this option for libraries.
     {kSweepCluster | kFuzzClusters | kRunCluster,
@@ -87,15 +87,16 @@ constexpr OptionRow kOptionRows[] = {
      }},
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddFlag("--real-time", o.builds.real_time,
-                    "Run the plan without the simulator, in namespaces with the real network stack "
-                    "and clock; with --runs, perform all runs and count the findings");
+       line.AddFlag(
+           "--real-time", o.builds.real_time,
+           "Run the plan without the simulator, in namespaces with the real network stack and "
+           "clock; with --runs, count the findings instead of stopping at the first one");
      }},
     {kChecks | kClusterSearches | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--clause", "GLOB", o.clause,
-                      "Report only clauses and findings whose id matches GLOB; for a library, A:B "
-                      "selects both A and B, and A-B excludes B (default: *)");
+                      "Report only clauses and findings whose id matches GLOB; when checking a "
+                      "library, A:B selects both A and B, and A-B selects A except B (default: *)");
      }},
     {kChecks | kFuzzers | kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
@@ -107,26 +108,27 @@ constexpr OptionRow kOptionRows[] = {
      }},
     {kChecks,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption("--cases", "N", o.runs,
-                      "Number of test cases per target (default: 10000 simulated and 750 live, and "
-                      "up to 20% more if there is too little evidence); with --cluster, number of "
-                      "plans (default: 500, or 220 without udpu)")
+       line.AddOption(
+               "--cases", "N", o.runs,
+               "Number of test cases per target (default: 10000 for a simulated target and 750 for "
+               "a live one, plus up to 20% if there is too little evidence); with --cluster, "
+               "number of plans (default: 500, or 220 if the build has no udpu transport)")
            .InRange(1, kMostRuns);
      }},
     {kFuzzers,
      [](CommandLine& line, SearchOptions& o) {
        line.AddOption("--runs", "N", o.runs,
-                      "Total number of runs, over all shards (default: run until --for expires, or "
-                      "for 1 minute)")
+                      "Total number of runs across all shards (default: run for the duration given "
+                      "by --for, or for 1 minute)")
            .InRange(0, kMostRuns);
      }},
     {kRunCluster,
      [](CommandLine& line, SearchOptions& o) {
-       line.AddOption(
-               "--runs", "N", o.runs,
-               "Run the plan up to N times, until there is a finding; later runs vary the timing "
-               "of the steps, the DC and the random numbers. For a failure table: number of runs "
-               "for each row that may have a race (default: 100 extra runs in total)")
+       line.AddOption("--runs", "N", o.runs,
+                      "Run the plan up to N times, stopping at the first finding; later runs vary "
+                      "the step timing, the choice of DC and the random numbers. For a failure "
+                      "table, N is the number of runs for each row whose outcome may depend on a "
+                      "race (default: 100 extra runs in total)")
            .InRange(1, kMostRuns);
      }},
     {kSearches,
@@ -141,7 +143,7 @@ constexpr OptionRow kOptionRows[] = {
        line.AddParsed(
            "--for", "DURATION", [&](const std::string& text) { return ParseTime(text, duration); },
            [&] { return duration == 0 ? "" : FormatDuration(duration); },
-           "Stop searching after this much real time, not counting shrinking");
+           "Stop searching after this much real time; time spent on shrinking is not counted");
      }},
     {kSearches,
      [](CommandLine& line, SearchOptions& o) {

@@ -28,8 +28,8 @@ constexpr int kLiveThreadsOfJob = 3;
 // Empty if the user has asked for no particular daemon.
 std::string DescribeRequestedDaemon(const TargetOptions& target) {
   if (!target.corosync.empty()) return "the daemon given by --corosync";
-  if (!target.corosync_library_dir.empty()) return "the daemon for --corosync-library-dir";
-  return target.real_time ? "the daemon for --real-time" : "";
+  if (!target.corosync_library_dir.empty()) return "the daemon required by --corosync-library-dir";
+  return target.real_time ? "the daemon required by --real-time" : "";
 }
 
 // Empty unless --corosync is the directory of a build, and the machine's libcmap would be tested in
@@ -41,8 +41,8 @@ std::string DescribeMissingLibcmap(const CheckTargetOptions& options) {
     return {};
   }
   return "--corosync=" + target.corosync +
-         ": there is no libcmap in this directory; build it with make, specify one with --library, "
-         "or check only the daemon with --service=corosync";
+         ": there is no libcmap in this directory; build the library with make, specify another "
+         "with --library, or check only the daemon with --service=corosync";
 }
 
 }  // namespace
@@ -50,8 +50,9 @@ std::string DescribeMissingLibcmap(const CheckTargetOptions& options) {
 void AddCheckTargetOptions(CommandLine& command, CheckTargetOptions& options) {
   AddTargetOptions(command, options.target);
   command.AddChoice("--service", {"sim", "corosync", "served", "both"}, options.service,
-                    "CMAP service to use: simulated, real corosync, the service of `cmapsim "
-                    "serve`, or both sim and corosync (default: sim, and corosync if available)");
+                    "CMAP service to use: sim (simulated), corosync (the real daemon), served (the "
+                    "server that `cmapsim serve` runs), or both (sim and corosync). The default is "
+                    "sim, plus corosync if it is available");
   command.AddChoice("--transport", {"shm", "socket", "both"}, options.transport,
                     "IPC transport of libqb (default: both)");
   command.AddOption(
@@ -87,8 +88,9 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   const std::vector<Transport> transports = TransportsOf(options.transport);
   if (std::ranges::none_of(transports,
                            [this](Transport one) { return setup_.SupportsTransport(one); })) {
-    return Error("--service-command=" + setup_.service_command + ": the service does not support " +
-                 options.transport + "; omit --transport");
+    return Error("--service-command=" + setup_.service_command +
+                 ": the service does not support the transport \"" + options.transport +
+                 "\"; omit --transport");
   }
   // Do not require compatibility of another service: it may differ where the pages say nothing.
   if (is_other && options.expectations.empty()) expectations_.compatible = false;

@@ -180,8 +180,8 @@ void WarnIfLibraryPathIsIgnored(std::string_view who, const std::string& directo
         (used.empty() ? IsOfSystem(wanted + "/") : RealPath(used) == RealPath(wanted)))
       continue;
     Inform(
-        fmt::format("cmapsim: note: LD_LIBRARY_PATH contains {}/{}, but {} does not load it; pass "
-                    "its directory with {}",
+        fmt::format("cmapsim: note: LD_LIBRARY_PATH contains {}/{}, but {} does not load that "
+                    "file; to use it, pass its directory with {}",
                     wanted, file, who, file == kName ? "--library" : "--corosync-library-dir"));
   }
 }

@@ -35,8 +35,9 @@ inline namespace tools {
 namespace {
 
 constexpr std::string_view kInstallCorosync =
-    "no corosync found; install it (Debian: apt-get install --no-install-recommends corosync, "
-    "which starts the daemon unless you first run systemctl mask corosync) or pass --corosync=PATH";
+    "no corosync found; pass --corosync=PATH, or install corosync (on Debian, first run `systemctl "
+    "mask corosync` to keep the daemon from starting, then `apt-get install "
+    "--no-install-recommends corosync`)";
 
 // Tells whether the daemon may send an event after its reply. The machine's corosync does not.
 // Another build is tested once in each process, with a daemon of its own. In real time such a test
@@ -107,8 +108,8 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
                     "Library directory for the daemon; if it contains libqb, the client also uses "
                     "that copy (default: the system libraries)");
   command.AddOption("--service-command", takes::kCommand, options.service_command,
-                    "Shell command that starts another CMAP service instead of corosync; it must "
-                    "listen under the name cmap");
+                    "Shell command that starts another CMAP service instead of corosync; the "
+                    "service must listen under the IPC name \"cmap\"");
   command.AddFlag(
       "--real-time", options.real_time,
       "Run the service on the real clock, for services that cannot run in virtual time");
@@ -125,7 +126,7 @@ ErrorOr<void> ResolveBuildDirectories(TargetOptions& options) {
     if (tree.daemon.empty()) {
       return Error("--corosync=" + options.corosync +
                    ": there is no daemon in this directory; looked for " + PlacesOfDaemon() +
-                   "; build it with make, or pass the path of the daemon");
+                   "; build corosync with make, or pass the path of the daemon");
     }
     std::string said = "cmapsim: --corosync=" + options.corosync + ": daemon " + tree.daemon;
     options.corosync = tree.daemon;
@@ -141,7 +142,7 @@ ErrorOr<void> ResolveBuildDirectories(TargetOptions& options) {
     if (tree.library.empty()) {
       return Error("--library=" + options.library +
                    ": there is no libcmap in this directory; looked for " + PlacesOfLibrary() +
-                   "; build it with make, or pass the path of the library");
+                   "; build libcmap with make, or pass the path of the library");
     }
     Inform("cmapsim: --library=" + options.library + ": library " +
            WithPathsFrom(WorkingDirectory(), tree.library));
@@ -236,9 +237,10 @@ std::string WhyLibraryDirectoryIsUnused(const TestSetup& setup, const TargetOpti
       if (std::filesystem::equivalent(place, directory, error)) return {};
     }
   }
-  return describe(given.runs_service
-                      ? "neither the daemon nor the client loads a library from there"
-                      : "the client loads no library from there, and --service=sim runs no daemon");
+  return describe(
+      given.runs_service
+          ? "neither the daemon nor the client loads a library from this directory"
+          : "the client loads no library from this directory, and --service=sim runs no daemon");
 }
 
 void NoteUnusedLibraryDirectory(const TargetOptions& given, TestSetup& setup) {
