@@ -29,7 +29,8 @@ TEST(ExplainTest, AClauseHasItsPageLevelPropertiesAndExpectations) {
       ExplanationOfClause("cmap_dispatch.one"),
       {"cmap_dispatch.one\n", "page: cmap_dispatch(3)\n", "place: DESCRIPTION, CS_DISPATCH_ONE\n",
        "level: must\n", "dispatch/one/deleted: ONE after a tracker was deleted\n",
-       "corosync 3.0.0 to 3.1.10, only events of deleted trackers pending: CS_ERR_BAD_HANDLE, 0",
+       "corosync 3.0.0 to 3.1.10, all pending events belong to deleted trackers: "
+       "CS_ERR_BAD_HANDLE, 0",
        "evidence: fixtures/plans/expectations/one-deleted-tracker.yaml\n",
        "  shows: shm, socket, live shm, live socket\n"});
 }
@@ -107,7 +108,7 @@ TEST(ExplainTest, ASituationNamesItsClausesAndWhatIsExpected) {
   const std::string text = ExplainSituation(SituationId::kOnlyDeletedTrackers);
   ExpectContainsAll(
       text,
-      {"deleted_tracker.only\n", "sentence: only events of deleted trackers pending\n",
+      {"deleted_tracker.only\n", "sentence: all pending events belong to deleted trackers\n",
        "clauses that can be tested in this situation:\n  cmap_dispatch.*\n  cmap_fd_get.poll\n",
        "expectations of corosync:\n",
        "  cmap_dispatch.one [deleted_tracker.only]: CS_ERR_BAD_HANDLE, 0 callbacks\n"});
@@ -125,8 +126,8 @@ TEST(ExplainTest, ASituationWithAParameterHasOnlyItsOwnExpectations) {
 
 TEST(ExplainTest, SituationsAreListed) {
   ExpectContainsAll(ListSituations(),
-                    {"\nhandle.finalized(FUNCTION): a finalized handle\n",
-                     "\ndeleted_tracker.only: only events of deleted trackers pending\n"});
+                    {"\nhandle.finalized(FUNCTION): the handle has been finalized\n",
+                     "\ndeleted_tracker.only: all pending events belong to deleted trackers\n"});
 }
 
 }  // namespace

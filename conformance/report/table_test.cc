@@ -97,7 +97,7 @@ TEST(Table, ListsDerivedClausesOnlyIfTheyDoNotPass) {
                                     Of("c.one", "p/b", kNotReached, kNotReached, "did not arise"),
                                     ResultJudgedAs("c.two", "c.one", kPass)});
   EXPECT_TRUE(Has(text, "did not arise"));
-  EXPECT_FALSE(Has(text, "also:"));
+  EXPECT_FALSE(Has(text, "also applies to:"));
 }
 
 TEST(Table, ShowsADerivedClauseAloneIfItsBaseIsMissing) {

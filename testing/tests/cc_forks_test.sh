@@ -38,11 +38,11 @@ for way in loop-sleeps loop-with-timer loop-with-thread; do
   fuzz 0 children 100 -- $way
 done
 fuzz 0 children 0 -- dumps
-says 'note: both sides of a fork call libcmap'
+says 'note: both the parent and the child call libcmap after a fork'
 for way in command exit-code; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 2 children 500 -- $way
   says 'of the inputs aborted after'
-  says 'either a defect or an effect of the simulation'
+  says 'so the abort may not be a real defect'
 done
 
 test_case 'a family of processes prints what it prints on Linux'
@@ -55,12 +55,12 @@ sed -n "/^The end of the program's output/,/^\$/s/^  //p" "$work/err" | diff on-
 test_case 'what is not simulated is named, with the command that can run it'
 fuzz 2 forks 0 -- needs-command
 fuzz 2 forks 0 -- queues-value
-says 'the program needs sigqueue with a value'
+says 'the program uses a feature that fuzzers built with cmapsim-cc do not simulate: sigqueue that sends a value'
 says 'cmapsim fuzz -- PROGRAM'
 fuzz 2 forks 0 -- awaits-exec
-says 'the program needs execv,'
+says 'the program uses a feature that fuzzers built with cmapsim-cc do not simulate: execv;'
 fuzz 2 forks 0 -- executes
-says 'the program needs execv,'
+says 'the program uses a feature that fuzzers built with cmapsim-cc do not simulate: execv;'
 says 'cmapsim fuzz --corosync -- PROGRAM'
 echo 'int cpg_initialize(); int (*kept)() = cpg_initialize;' >group.c
 cmapsim-cc -o with_group "$from/forks.c" group.c -lcmap -lcpg || exit 1

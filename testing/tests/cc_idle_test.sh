@@ -61,12 +61,12 @@ says 'cmapsim: crash: SIGBUS'
 test_case 'what the idle machine cannot simulate is refused'
 while read -r what needs; do
   WHAT=$what fuzzes 2 ../empty -- refused
-  says "the program needs $needs"
+  says "the program uses a feature that fuzzers built with cmapsim-cc do not simulate: $needs"
 done <<'END'
 seccomp seccomp
 mount a mount that changes
 rename a rename of a real directory
-limit a file larger than its own RLIMIT_FSIZE
+limit a file larger than the RLIMIT_FSIZE that the program set
 END
 
 test_case 'a fuzz target changes no real file outside of its run either'
@@ -75,7 +75,7 @@ fuzzer=outside fuzzes 0 -runs=50 -seed=1
 UNMAPS=1 fuzzer=outside fuzzes 0 -runs=50 -seed=1
 PROTECTS=1 fuzzer=outside fuzzes 0 -runs=50 -seed=1
 SIGNALS=1 fuzzer=outside fuzzes 2 ../empty
-says 'the program needs kill'
+says 'the program uses a feature that fuzzers built with cmapsim-cc do not simulate: kill'
 ABORTS=1 fuzzer=outside fuzzes 77 -runs=1 -exact_artifact_path=../saved
 says 'after the run'
 [[ -e saved ]] || fail "$last" 'expected a real crash file'

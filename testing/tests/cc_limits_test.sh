@@ -24,7 +24,7 @@ says '; -jobs needs a writable working directory'
 
 test_case 'a search restarts before the records of finished threads fill the memory'
 fuzz 0 pool 1200 -rss_limit_mb=100
-says 'the search continues in a new process'
+says 'restarting the fuzzer to release'
 says 'of 1200 inputs'
 
 test_case 'a program that is no fuzzer runs under fakeroot'

@@ -15,7 +15,7 @@ test_case 'the options of a search end a program that is no fuzzer before its ma
 for option in -runs=10 -max_total_time=1; do
   ends 2 ./linked -seed=1 $option
   prints_just ''
-  says "was given $option, but it is not a fuzzer: it calls libcmap only through ./libplain.so, which was not built with cmapsim-cc"
+  says "was given $option, but it is not a working fuzzer: it calls libcmap only through ./libplain.so, which was not built with cmapsim-cc"
 done
 ends 2 ./loads ./libplugin.so -runs=10
 prints_just ''
@@ -26,7 +26,7 @@ ends 3 ./loads ./missing.so -- -runs=10
 while read -r program argument reason; do
   ends 2 "$program" "$argument"
   prints 'main has 1 arguments'
-  says "tried to connect to this machine's real corosync, but it is not a fuzzer"
+  says "tried to connect to this machine's real corosync, but it is not a working fuzzer"
   says "$reason"
   run 0 -- "$program" "$argument"
 done <<'END'
@@ -44,6 +44,6 @@ cmapsim-cc -o early "$from/indirect.c" -Wl,--no-as-needed ./libearly.so -lcmap |
 fuzz 2 early 100
 says 'not in a constructor'
 LD_PRELOAD=./libearly.so ends 2 ./loads
-says 'not a fuzzer'
+says 'not a working fuzzer'
 
 finish

@@ -71,7 +71,7 @@ cmapsim-cc -shared -fPIC -DNO_BLOCK -o libreloaded.so "$from/module.c" || exit 1
 fuzz 0 habits 10 -- reloads ./libreloaded.so
 fuzz 0 habits 10 -- loads-twice ./libreloaded.so
 fuzz 2 habits 10 -- reloads ./libcounted.so
-says 'cannot run its constructors again'
+says "cannot rerun the module's constructors"
 fuzz 0 habits 10 -- loads ./libblind.so
 says 'libblind.so calls libcmap but has no coverage instrumentation'
 fuzz 2 habits 10 -- loads ./libeager.so
@@ -102,7 +102,7 @@ says 'A later one had a finding'
 PARENT=$$ fuzz 2 habits 10 -- no-child
 says 'but not in the learning runs'
 fuzz 2 habits 0 -- executes-for-key
-says 'in a learning run, the program needs execv,'
+says 'in a learning run, the program uses a feature that fuzzers built with cmapsim-cc do not simulate: execv;'
 says "The client's stack"
 gcc -O2 -c "$from/habits.c" || exit 1
 cmapsim-cc -o blind habits.o "$from/module.c" -lcmap || exit 1
@@ -127,7 +127,7 @@ for mode in '-jobs=1 -runs=5 faults' '-fork=1 -runs=5 faults' '-merge=1 merged f
   '-minimize_crash=1 -runs=5 faults/first' '-fork=1 -ignore_crashes=1 -max_total_time=20 faults'; do
   read -ra options <<<"$mode"
   ends 2 ./habits "${options[@]}" -- executes-at-fault
-  says 'cmapsim: the program needs execv,'
+  says 'cmapsim: the program uses a feature that fuzzers built with cmapsim-cc do not simulate: execv;'
 done
 says 'a child was interrupted'
 ends 2 ./habits -merge=1 merged small
@@ -142,7 +142,7 @@ mkdir -p long/inner leaking
 ends 77 ./habits -runs=0 long -- late-crash
 ends 77 ./habits -runs=0 -seed_inputs=long/inner/crash -- late-crash
 ends 0 ./habits -runs=0 -max_len=1 long -- none
-says 'note: -max_len truncates stored inputs'
+says 'note: -max_len truncates some stored inputs'
 printf '\x60' >leaking/sets-key
 ends 77 ./habits -runs=0 leaking -- leaks
 says 'cmapsim: leak:'

@@ -101,7 +101,7 @@ signal 77 SIGUSR2
 ending 77 SIGTERM
 trap 77 crash: SIGTRAP
 cancelled 77 SIGTERM
-executes 2 the program needs execv,
+executes 2 the program uses a feature that fuzzers built with cmapsim-cc do not simulate: execv;
 END
 fuzz 2 daemon 200
 says 'nothing was tested'

@@ -34,7 +34,7 @@ repeats 'cmapsim: SIGABRT *triage.c:* in give_up'
 repeats 'cmapsim: SIGABRT *'
 cp crash corpus
 CMAPSIM_FUZZ_FILES='some files' ends 2 ./program crash -- two-defects
-says 'crash was found with a plan in CMAPSIM_FUZZ_PLAN, which'
+says 'crash was found with a plan in CMAPSIM_FUZZ_PLAN, but'
 CMAPSIM_FUZZ_PLAN=plan.yaml ends 2 ./program -runs=0 corpus
 says "with files in CMAPSIM_FUZZ_FILES, and program arguments after --, which"
 ends 2 ./program -jobs=1 -runs=0 corpus
@@ -105,7 +105,7 @@ WAY=two-defects ends 77 ./target "${listed##* }"
 
 test_case 'a search that has missed code does not pass'
 fuzz 2 program 300 -- needs-database
-says 'changing the keys did not help; these connections were refused: /run/database.socket'
+says 'runs with other key values also failed; these connections were refused: /run/database.socket'
 ends 2 ./program -jobs=1 -runs=100 -- needs-database
 CMAPSIM_FUZZ_PARTIAL=1 fuzz 0 program 100 -- needs-database
 says 'note: the run without faults exited with status 1'

@@ -314,7 +314,10 @@ TEST(Property, SaysWhereItsCasesRanAndWhy) {
   }));
   EXPECT_TRUE(rc::check([] { cmapsim::Property([] {}); }));
   const std::string said = GetCapturedStderr();
-  EXPECT_TRUE(Has(said, "virtual host: 3; in worlds: 7, because a case needed system\n")) << said;
+  EXPECT_TRUE(Has(said,
+                  "virtual host: 3; in worlds: 7, because a case needed a feature that the virtual "
+                  "host does not provide: system\n"))
+      << said;
   EXPECT_TRUE(Has(said, "cases on the virtual host: 10\n")) << said;
 }
 

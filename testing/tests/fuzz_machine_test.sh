@@ -20,7 +20,7 @@ for way in "$work/plain" "$work/sanitized" "$unwatched $work/plain"; do
   read -ra client <<<"$way"
   while read -r what name; do
     tries 2 "$what"
-    says "cmapsim: the client needs $name"
+    says "cmapsim: the client uses a feature that cmapsim/fuzz.h does not simulate: $name"
     [[ $err == *"The client's stack:"*@(main|reaches_out.c)* ]] || fail "$last" 'expected a stack' "$err"
   done <<'END'
 remove remove
@@ -38,7 +38,7 @@ END
     prints_just harmless
     [[ $way == "$unwatched"* ]] && continue
     tries 2 stream "$where"
-    says 'the client needs write as a real system call'
+    says 'the client uses a feature that cmapsim/fuzz.h does not simulate: write as a real system call'
   done
   tries 0 no-socket
   (($(grep -c 'cannot monitor' <<<"$err") == ${#client[@]} - 1)) || fail "$last" 'expected one note without the watch' "$err"

@@ -40,7 +40,7 @@ glib retries-at-once cmapsim: spin:
 glib tries-once expected: g_connected
 libqb ignores-dispatch cmapsim: spin:
 libqb ignores-poll-add expected:
-unsettled none needs a `settled` function to stop it
+unsettled none provide a `settled` function that stops the client
 exits none cmapsim: exit: the client exited with status 0
 opens_file none (a file)
 opens_stream none (a file)
@@ -65,13 +65,13 @@ test_case 'what is wrong with the target, and what is not simulated, is no findi
 ends 2 env CLIENT=once DEFECT=wrong-key "$work/clients" 0 0
 says "cmapsim_fuzz_target: keys[1], 'app.b=7', has a value that"
 ends 2 env CLIENT=forks "$work/clients" 0 0
-says 'the client needs fork,'
+says 'the client uses a feature that cmapsim/fuzz.h does not simulate: fork;'
 ends 2 env CLIENT=executes "$work/clients" 0 0
-says 'the client needs execv,'
+says 'the client uses a feature that cmapsim/fuzz.h does not simulate: execv;'
 ends 2 env CLIENT=joins_cpg "$work/clients" 0 0
-says 'the client needs a service other than CMAP'
+says 'the client uses a feature that cmapsim/fuzz.h does not simulate: a service other than CMAP'
 ends 2 env CLIENT=pairs_sockets "$work/clients" 0 0
-says 'the client needs socketpair,'
+says 'the client uses a feature that cmapsim/fuzz.h does not simulate: socketpair;'
 says 'cmapsim fuzz -- PROGRAM'
 
 test_case 'stored inputs are a test, and the plan of a crash repeats it in a world'

@@ -378,7 +378,7 @@ FailureRow RowOfFailure(const std::string& failure, const ClusterTrace& trace,
   if (!rules.must_serve || row.severity >= Severity::kDown) return row;
   FailureRow waiting = RowOfFailure(failure, UpToLastStep(trace), glob);
   if (!waiting.outage_lasts) return row;
-  waiting.course += ", until the failure ends";
+  waiting.course += ", for as long as the failure lasts";
   waiting.severity = Severity::kDown;
   return waiting;
 }

@@ -12,7 +12,7 @@
 //                           "seen": ...,                   the detail of this plan, if there is one
 //                           "text": 3, "program": -1, "trace": 4}, ...]}, ...],   for each target
 //    "programs": [...],                                    as `sweep` and `fuzz` wrote them
-//    "situations": {"deleted_tracker.only": "only events of deleted trackers pending", ...},
+//    "situations": {"deleted_tracker.only": "all pending events belong to deleted trackers", ...},
 //    "operations": {"sleep": "client", ...},               that are no calls of libcmap
 //    "texts": ["cmapsim: 1\nsteps: ...", ["0 > 0 initialize connection=0", ...], ...]}
 #pragma once

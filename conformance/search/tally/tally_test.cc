@@ -38,7 +38,8 @@ TEST_F(Tallies, CarryReasonAndEvidenceOfExpectedFailures) {
   const Tally tally = Of(0, {pass_, expected_});
   const ClauseTally& clause = tally.clauses().at(kClause);
   EXPECT_EQ(clause.evidence, "evidence.yaml");
-  EXPECT_NE(clause.result.detail.find("after a fault: "), std::string::npos)
+  EXPECT_NE(clause.result.detail.find("a fault was injected earlier in the run: "),
+            std::string::npos)
       << clause.result.detail;
   EXPECT_EQ(clause.result.situation, Situation(SituationId::kAfterFault).Id());
   EXPECT_EQ(clause.result.reason, "it is so");

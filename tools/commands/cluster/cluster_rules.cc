@@ -28,7 +28,7 @@ void AddRulesOfCluster(CommandLine& line) {
   line.Excludes({"--writable"}, {"--real-time"},
                 "in real time, nodes cannot modify files on this machine");
   line.Needs({"--shard"}, {"--runs", "--for", kTableOfFailures},
-             "a single run cannot be split into shards");
+             "a single run cannot be split into shards; add --runs=N or --each-failure");
   line.Needs({"--jobs", "--for"}, {kSeveralRuns, kTableOfFailures}, "the plan runs only once");
   line.Needs({"--findings"}, {kSeveralRuns, kTableOfFailures},
              "a single run saves no findings; use --trace to save its events");

@@ -149,13 +149,13 @@ prints 'service.reply.delay, nth: 1, delay: 1d'
 refuses explain 'cmap_get.[shortcuts'
 says 'explain cmap_get.[shortcuts: bad glob at column 10:'
 call 0 explain deleted_tracker.only
-prints 'only events of deleted trackers pending'
+prints 'all pending events belong to deleted trackers'
 call 0 explain 'handle.finalized(cmap_set)'
-prints 'cmap_set, a finalized handle'
+prints 'the handle has been finalized (cmap_set)'
 call 0 explain handle.finalized
 prints 'handle.finalized(FUNCTION)'
 call 0 explain situations
-prints 'deleted_tracker.first: an event of a deleted tracker pending before others'
+prints "deleted_tracker.first: a deleted tracker's event is queued ahead of other events"
 refuses explain deleted_tracker.onyl
 says 'unknown clause, situation or fault "deleted_tracker.onyl"; did you mean "deleted_tracker.only"?'
 refuses explain 'handle.finalized(cmap_sett)'
@@ -286,10 +286,10 @@ call 0 check --service=sim --transport=shm --cases=5
 ends_with 'no difference in 5 cases; * clauses need more evidence'
 [[ $out != *'was not run'* ]] || fail "$last" 'no daemon was named' "$out"
 prints 'libcmap, simulated, shm: too little evidence for '
-prints ' more (-v)'
+prints ' more (use -v to list them)'
 call 0 check --service=sim --transport=shm --cases=5 -v --corosync=/bin/false
 prints 'live: skipped: the daemon given by --corosync was not run'
-[[ $out != *' more (-v)'* ]] || fail "$last" 'not all clauses are named'
+[[ $out != *' more (use -v to list them)'* ]] || fail "$last" 'not all clauses are named'
 
 unset TEST_UNDECLARED_OUTPUTS_DIR
 call 1 check "${small[@]}" --library="$root/$wrong/same_handle.so"

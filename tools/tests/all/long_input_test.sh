@@ -36,7 +36,7 @@ test_case 'without time, shrink stops'
   steps 30000 'op: sleep, duration: &ms'
 } >long.yaml
 "$cmapsim" shrink --seconds=0 --library="$wrong" long.yaml >small.yaml 2>out
-grep -q 'stopped by --seconds' out || fail 'shrink does not say that it stopped'
+grep -q 'the time limit (--seconds) was reached' out || fail 'shrink does not say that it stopped'
 
 test_case 'the bounds of fuzz hold for its corpus'
 mkdir corpus
@@ -50,13 +50,13 @@ test_case 'a sweep of a plan that is twice as long has hardly more runs'
 runs_of() {
   { begin && steps "$1" 'op: set, key: t.a, value: uint32:&'; } >sets.yaml
   ends_on 0 'repeated points skipped.*: complete' sweep --transport=socket --documented-only sets.yaml
-  runs=$(sed -n 's/.* faults, \([0-9]*\) runs.*/\1/p' out)
+  runs=$(sed -n 's/.* injected successfully in [0-9]* of \([0-9]*\) runs.*/\1/p' out)
 }
 runs_of 110 && fewer=$runs && runs_of 220
 ((runs < fewer * 5 / 4)) || fail "$fewer runs for 110 steps, and $runs for 220"
 ends_on 2 'not complete: the time limit expired' sweep --for=1ns sets.yaml
 printf 'cmapsim: 1\nsteps: []\n' >empty.yaml
 ends_on 2 'the plan makes no call' sweep empty.yaml
-ends_on 2 '--unfair is only for sweeps of programs' sweep --unfair sets.yaml
+ends_on 2 '--unfair can be used only with a program' sweep --unfair sets.yaml
 
 finish

@@ -73,7 +73,7 @@ for versions in 3.0.0-3.1.10 3.0.0–3.1.10 "'>=3.0.0'" '3.1.*' 3.1.x all '3.0.0
   matches 2 'e:6:13: *not a valid version or range*3.0.0..3.1.10' "${shrink[@]}"
 done
 expectations 'version: latest' "$entry" && matches 2 'e:2:10: "latest" is not a single version' "${shrink[@]}"
-expectations '' "${entry//\"/}" && matches 2 'e:6:11: a comma splits an outcome' "${shrink[@]}"
+expectations '' "${entry//\"/}" && matches 2 'e:6:11: YAML splits this outcome at its comma' "${shrink[@]}"
 expectations '' "${entry/reason/raeson}" && matches 2 'e:7:3: unknown field "raeson"; did you mean "reason"?' "${shrink[@]}"
 printf 'output:\n- ok\n- "(a"\n' >e && matches 2 'e:3:3: "(a": *regular expression' sweep --expectations=e -- true
 printf 'keys: [a.b = 1]\n' >e && matches 2 'e:1:8: *without a space before =' sweep --expectations=e -- true

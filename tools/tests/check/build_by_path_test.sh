@@ -178,7 +178,7 @@ test_case 'a directory without its library gives 2, unless there is a finding'
 mkdir -p "$work/empty" "$work/unbuilt/exec"
 cp /usr/sbin/corosync "$work/unbuilt/exec/"
 expect 2 'there is no library in ' "$cmapsim" "${quick[@]}" --corosync-library-dir="$libqb:$work/empty"
-expect 2 'nor the client loads a library from there' "$cmapsim" "${quick[@]}" --corosync-library-dir="$tree/lib/.libs"
+expect 2 'nor the client loads a library from this directory' "$cmapsim" "${quick[@]}" --corosync-library-dir="$tree/lib/.libs"
 mkdir "$work/knet" && cp "$(ldd /usr/sbin/corosync | grep -o '/\S*libknet.so.1')" "$work/knet/"
 expect 2 'runs no daemon' "$cmapsim" "${quick[@]}" --service=sim --corosync-library-dir="$work/knet"
 expect 2 'there is no libcmap in this directory' "$cmapsim" "${quick[@]}" --corosync="$work/unbuilt"

@@ -16,7 +16,7 @@ call 0 "${less[@]}" --expectations="$work/new.yaml"
 [[ ${out##*$'\n'} == 'conforms; '*'not offered: cmap_inc, cmap_iter_next' ]] || fail "$last" "$out"
 call 0 "${less[@]}" --cases=50 --expectations="$work/mine.yaml" --clause='cmap_i*'
 call 0 "${check[@]}" --library=fixtures/reimplementation/libcmap.so.4 --cases=50 --expectations="$work/new.yaml"
-says 'fixed: cmap_inc is there'
+says 'fixed: cmap_inc is now available'
 printf '%s\n' 'expectations:' '  - {clause: undocumented.abi.functions, accept: [1 missing, 2 missing], reason: r, evidence: e}' |
   cat "$work/mine.yaml" - >"$work/counted.yaml"
 call 1 "${less[@]}" --cases=50 --expectations="$work/counted.yaml"

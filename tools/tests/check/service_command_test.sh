@@ -20,7 +20,7 @@ prints 'the last words'
 check 2 --service-command="$server" --service=sim
 prints '--service-command cannot be used with --service=sim'
 check 2 --service-command="$server" --transport=shm
-prints 'does not support shm'
+prints 'does not support the transport "shm"'
 
 test_case 'the correct service'
 check 0 --service-command="$server" --cases=100
@@ -44,7 +44,7 @@ cmapsim: 1
 steps: [{op: initialize}, {op: delete, key: test.a}]
 END
 call 0 replay --service-command="$server" --expect=finished "$work/delete.yaml"
-says 'transport: shm` has no effect: the service supports only socket'
+says 'transport: shm` has no effect, because the service supports only `transport: socket`'
 call 1 replay --service-command="$server --defect=ends-at-delete" --expect=finished "$work/delete.yaml"
 says 'expected the ending "finished", got "finished service-ended exit status 3"'
 call 1 shrink --service-command="$server --defect=ends-at-delete" --seconds=0 "$work/delete.yaml"

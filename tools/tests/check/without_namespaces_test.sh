@@ -37,7 +37,7 @@ wait $! || fail "the check as root in a container: exit status $?" "$(<"$work/be
 in_container() { expect "$1" "$2" "${as_user[@]}" $imitate container "${@:3}"; }
 in_container 0 'PASSED  ] 1 test' tools/cmap_test --gtest_filter=live_shm.dispatch/ONE/one_pending
 few=("$cmapsim" check --transport=socket --cases=20 --clause=cmap_get.value --findings="$work/findings")
-in_container 2 'does not support shm' "$cmapsim" check --transport=shm --service-command=fixtures/services/cmap_server.py
+in_container 2 'does not support the transport "shm"' "$cmapsim" check --transport=shm --service-command=fixtures/services/cmap_server.py
 in_container 2 'ipcmk uses System V IPC' "${few[@]}" --service-command='ipcmk --queue'
 
 test_case 'a process that outlives its world does not keep the name cmap in the next one'
@@ -50,7 +50,7 @@ in_container 0 'libcmap, live, shm' "$cmapsim" check --corosync="$work/corosync"
 
 test_case 'the real clock needs namespaces'
 # The machine's daemon may be skipped, but not a named one.
-in_container 2 'the daemon for --real-time did not run: no namespaces' "${few[@]}" --real-time
+in_container 2 'the daemon required by --real-time did not run: no namespaces' "${few[@]}" --real-time
 prints 'apparmor=unconfined'
 in_container 2 'no namespaces' "${few[@]}" --real-time --service-command=fixtures/services/cmap_server.py
 driver=(--driver='python3 fixtures/drivers/driver.py' --transport=shm)

@@ -31,14 +31,14 @@ test_case 'a process leaves one of its groups, and stays in the other'
 cluster 0 "nodes: [a, b]
 $quick
 steps: [{join: app}, {join: db}, {after: 1s, leave: app, on: a, by: cpg_finalize}]" -v
-in_order 'leave: app' 'b group app, for '
+in_order 'leave: app' 'b group app, as seen by '
 [[ $(grep -c '^1\.[0-9]* . group ' <<<"$out") == 1 ]] || fail "$last" 'expected one change' "$out"
 
 test_case 'a node without corosync joins no group'
 cluster 0 "nodes: [a, b]
 $quick
 steps: [{kill: b}, {join: app, on: b, optional: true}, {start: b}, {join: db, on: b}]" -v
-in_order 'b is not running corosync, so' 'b group db, for '
+in_order 'b is not running corosync, so' 'b group db, as seen by '
 
 test_case 'a reload removes a priority, and the data goes back to the first link'
 cluster 0 'nodes: 2

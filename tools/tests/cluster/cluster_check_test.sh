@@ -19,7 +19,7 @@ prints '  replay: '
 first=("${check[@]}" --cases=1 --clause=daemon.exit)
 call 0 "${first[@]}" --json="$work/old.json"
 call 1 "${first[@]}" --baseline="$work/old.json" --json="$work/new.json" "$wrong"
-prints 'the shipped plan ended-process-joins.yaml says: group.ghost/ended: a process exits'
+prints 'description of the shipped plan ended-process-joins.yaml: group.ghost/ended: a process exits'
 says 'before: in 0 of 1 run; its plan reproduces it in 0 of 8 runs'
 [[ $err != *'reproduces it in 8 of 8'* ]] || fail "$last" 'expected no repeats of a shipped plan' "$err"
 grep -q 'heal: ' "$work"/found/*/daemon.exit*.yaml || fail "$last" 'expected the whole plan'
@@ -29,7 +29,7 @@ prints '0 newly failing, 1 fixed'
 call 1 "${first[@]}" "$wrong" --reference="$work/exit"
 cp "$work/exit" "$work/earlier" && echo >>"$work/earlier"
 call 0 "${first[@]}" "$wrong" --reference="$work/earlier"
-prints 'The reference fails ended-process-joins.yaml in the same way'
+prints 'The reference build fails in the same way on ended-process-joins.yaml'
 call 1 "${first[@]}" "$wrong" --reference="$(command -v corosync)"
 
 test_case 'older releases'
@@ -93,15 +93,15 @@ prints 'tools and libraries from the build: corosync-cfgtool; from this machine:
 test_case 'generated configurations'
 
 call 0 fuzz --cluster --runs=8 --shard=2/2 --clause='links.crypto' --findings="$work/found"
-prints 'links.crypto: broken in 0 of '
+prints 'links.crypto: violated in 0 of '
 
 test_case 'one generated plan'
 
 generated=("${check[@]}" --cases=400 --shard=400/400 --clause=daemon.exit --shrink-runs=0 "$wrong")
 call 1 "${generated[@]}"
-prints 'new: reproduced in 24 of 24 variations, and in 0 of 24 on the reference'
+prints '  new: reproduced in 24 of 24 variations of the plan, and in 0 of 24 on the reference build'
 call 0 "${generated[@]}" --reference="$work/exit"
-in_order 'also in the reference: reproduced in 24 of 24' 'replay: ' 'the reference also has 1 finding'
+in_order 'not new: reproduced in 24 of 24' 'replay: ' '1 finding also occurred on the reference build'
 if is_long_part; then
   call 1 "${generated[@]}" --reference="${crash#*=}"
   prints 'the reference build could not run one of the plans'
@@ -126,11 +126,11 @@ says '--reference cannot be used with --bisect=mended'
 test_case 'the proof of a fix'
 
 pair 0 'until: 3s' --runs=8 --reference="$work/exit"
-in_order 'daemon.exit/status-3: in 0 of 8 runs, and in 8 of 8 on the reference: less often' 'the builds differ'
+in_order 'daemon.exit/status-3: in 0 of 8 runs, and in 8 of 8 on the reference build (less often' 'the builds differ'
 pair 1 'until: 3s' --runs=2 --reference="$(command -v corosync)" "$wrong"
 in_order 'in 2 of 2 runs, and in 0 of 2' 'these runs show no significant difference'
 pair 2 'until: 3s' --runs=2 --reference=/bin/false
-prints 'not complete: on the reference, '
+prints 'not complete: on the reference build, '
 
 test_case 'leaks'
 

@@ -20,8 +20,8 @@ after 0 '[qm]*' "echo quorumtool -e two_node; cp $conf $conf.old; echo \\# >>$co
   corosync-cmapctl -s app.expected_votes u8 1; corosync-quorumtool -s; pkill -USR2 -x corosync"
 says 'quorum.majority, quorum.votes, quorum.stale, members.prompt, members.stable, members.return, members.cmap, members.answers: held'
 after 2 quorum.votes 'corosync-quorumtool -e5'
-says 'quorum.votes: not judged after 1.0 s: the plan changed votes'
-grep -q '<skipped message="not judged: the plan changed votes' "$work/junit.xml" || fail "$last" "$(<"$work/junit.xml")"
+says 'quorum.votes: not judged after 1.0 s: the plan changed the votes'
+grep -q '<skipped message="not judged: the plan changed the votes' "$work/junit.xml" || fail "$last" "$(<"$work/junit.xml")"
 after 2 members.prompt 'corosync-cmapctl -s totem.token u32 4000'
 says_last 'the plan changed totem.token'
 after 2 quorum.votes "sed -i \"/provider/a expected_votes: 5\" $conf; corosync-cfgtool -R"

@@ -48,7 +48,7 @@ has_row 'single points of failure: corosync has only one link; only one fence de
 has_row '  each node'
 [[ $out != *replay:* && $err != *'alpha dies'* ]] || fail "$last" 'tells of a row twice' "$out$err"
 (($(grep -c '^fencing.all-off/race' <<<"$out") == 1)) || fail "$last" 'expected one explanation' "$out"
-says 'the times assume 0.1 s'
+says 'the times shown assume 0.1 s'
 says_last 'alpha loses power and IPMI)'
 ! grep -rl example-secret "$work/rows" "$work/table.json" || fail "$last" 'saves a password'
 for name in beta-hangs vip-fails; do
@@ -70,7 +70,7 @@ test_case 'without a CIB'
 call 0 cluster "$work/plain.conf" --runs=1 --findings="$work/rows"
 has_row 'alpha or beta dies +no quorum +lasts +down'
 has_row 'alpha or beta hangs \(180 s\) +no quorum, then quorate: alpha beta +18[0-9.]+ s +ok'
-has_row 'alpha or beta shuts down and returns +no quorum, until the failure ends +lasts +down'
+has_row 'alpha or beta shuts down and returns +no quorum, for as long as the failure lasts +lasts +down'
 in_order 'remedy.two-nodes' 'pcs quorum device add' 'not tried'
 says_last 'only quorum was tested'
 call 0 cluster "$examples/shop.conf" --runs=1 --shard=10/99 --findings="$work/rows"
@@ -109,7 +109,7 @@ test_case 'Proxmox VE'
 } >"$work/pve.conf"
 proxmox() { call "$1" cluster "$work/pve.conf" --runs=1 --findings="$work/pve" "${@:2}"; }
 proxmox 0 --shard=1/99 --junit="$work/pve.xml"
-says 'looks like Proxmox VE, so cmapsim assumes'
+says 'looks like a Proxmox VE cluster'
 has_row 'pve1 dies +pve2 is reset by its watchdog.*'
 prints 'fencing.all-off with HA'
 in_order 'pvecm qdevice setup' 'it helps'
@@ -128,7 +128,7 @@ test_case 'what is refused'
 call 2 cluster "$examples/shop.xml"
 says "corosync.conf is missing"
 call 2 cluster "$examples/shop.conf" "$examples/fence-race.yaml"
-says 'expected one plan, or a corosync.conf'
+says 'expected either a single plan, or'
 
 if is_long_part; then
   search 1 'fencing.all-off' fuzz --cluster "$work/two.conf" "$examples/fence-race.xml" --runs=4 --shrink-runs=0

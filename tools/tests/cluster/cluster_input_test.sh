@@ -21,7 +21,7 @@ steps:
   - {after: 1s, cut: [[a], [b]]}
   - {after: 5s, cut: a, and: a}'
 for line in 'a not quorate: a' 'b not quorate: b' 'c quorate: c'; do prints "$line"; done
-says 'plan.yaml:5: corosync does not know the setting totem.tokn; did you mean totem.token?'
+says 'plan.yaml:5: unknown corosync setting totem.tokn; did you mean totem.token?'
 says 'plan.yaml:13: this cut step has no effect'
 cluster 2 'nodes: [3]'
 says "write \`nodes: 3\`"
@@ -67,7 +67,7 @@ status=$?
 exec 3<&-
 err=$(<"$work/err")
 ((status == 130)) || fail "$last" "exit status $status, expected 130" "$err"
-says_last 'the rest is not judged: interrupted'
+says_last 'the rest of the run is not judged: interrupted'
 call 0 report "$work/long.trace"
 prints 'command.expected/step'
 
@@ -87,7 +87,7 @@ for step in cut hang reload; do
   prints "$step, a step in a cluster plan"
 done
 call 0 explain group.gap/were-apart
-prints 'No message is missing'
+prints 'without gaps'
 prints 'known in corosync'
 call 2 explain group.gap/were-aprt
 says 'did you mean "group.gap/were-apart"'

@@ -59,6 +59,6 @@ says 'no kind of fault matches "cutt"; did you mean "cut"?'
 call 2 "${fuzz[@]}" --faults=earthquake
 says 'no kind of fault matches "earthquake"; expected one of '
 call 2 "${fuzz[@]}" --faults=rejoin
-says 'none of these faults can be injected into this plan'
+says 'none of the selected faults can be injected into this plan'
 
 finish

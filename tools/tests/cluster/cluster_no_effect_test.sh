@@ -26,17 +26,17 @@ $quick
 programs: sleep 1000
 once: /run/mistyped
 steps:
-  - {heal: all} # its links have no fault
-  - {latency: 200us} # already have that value
+  - {heal: all} # the links are already healthy
+  - {latency: 200us} # already have that setting
   - {mtu: 9000} # no packet exceeds 1500
-  - {wait: 1ms, cut: a, and: a} # names no link
+  - {wait: 1ms, cut: a, and: a} # does not select any link
   - {cut: c}
   - {cut: c} # already cut
   - {down: c}
   - {down: c} # already down
   - {wait: 1ms, heal: all}
   - {start: a} # already running on a
-  - {start: b, corosync: {totem.token: 9000}} # keeps its settings
+  - {start: b, corosync: {totem.token: 9000}} # settings and build do not change
   - {kill_program: 1, on: a}
   - {kill_program: 1, on: a} # the program is not running on a
   - {start: [a, b]}
@@ -60,11 +60,11 @@ steps:
   - {wait: 3s, reload: {totem.cluster_name: other}} # cannot be changed at run-time
   - {wait: 1s, stop: b}
   - {stop: b} # already stopping on b
-  - {wait: 3s, when: commit, at: b, kill: b} # was not reached
+  - {wait: 3s, when: commit, at: b, kill: b} # timed out waiting for the phase
   - {clock: b, by: 1h} # the power is off on b" --trace="$work/trace"
 has_its_notes
-says "the file /run/mistyped from \`once\` was never seen"
-in_order '* heal: all' '* step 1 has no effect: its links have no fault'
+says "the file /run/mistyped is listed in \`once\`, but was never seen"
+in_order '* heal: all' '* step 1 has no effect: the links are already healthy'
 call 0 report "$work/trace"
 prints 'heal: all (no effect)'
 
@@ -74,7 +74,7 @@ disks: /dev/sdb
 steps:
   - {fail: vip, on: beta} # vip is not running on beta
   - {repair: vip} # vip has no such fault
-  - {hang: vip, operation: promote} # of vip ran while the fault lasted
+  - {hang: vip, operation: promote} # of vip ran while the fault was active
   - {fail: /dev/sdb} # neither sbd nor a command
   - {slow: vip, operation: stop, by: 1s}
   - {fail: vip}
@@ -92,8 +92,8 @@ pair 0 $'generated: true\n'"$idle"
 pair 2 $'generated: true\n'"$idle" --strict
 says_last '--strict: '
 pair 2 "$idle" --junit="$work/junit.xml"
-says_last 'a step did not happen as planned (line 6)'
-grep -q 'did not happen' "$work/junit.xml" || fail "$last" 'has a green JUnit file'
+says_last 'a step did not run as planned (line 6)'
+grep -q 'did not run as planned' "$work/junit.xml" || fail "$last" 'has a green JUnit file'
 pair 1 "$idle"$'\n  - {run: "false", status: 0}' --strict
 search=(--jobs=1 --findings="$work/findings")
 pair 2 "$idle" --runs=2 "${search[@]}"

@@ -30,7 +30,7 @@ call 0 cluster "$examples/diskless-sbd.yaml"
 in_order 'beta quorate: beta' 'alpha is off: reset by its' 'beta considers alpha fenced' 'vip starts on beta'
 call 1 cluster "$examples/rejoined-node.yaml"
 in_order 'heal:' 'considers alpha fenced' '! resource.once/running/rejoined' 'alpha is off'
-says 'known defect of pacemaker'
+says 'known pacemaker defect'
 call 0 cluster "$examples/sbd-disk.yaml"
 says 'msgwait is assumed to be'
 in_order 'repair:' 'beta is off: reset by its watchdog' 'alpha fences beta: reboot, with sbd' 'vip starts on alpha'
@@ -67,7 +67,7 @@ cluster 1 "nodes: [alpha, beta]
 $quick
 cib: $examples/fence-race.xml
 steps: [{after: 1s, kill: alpha}]"
-prints '! resource.nowhere/no-quorum: vip runs nowhere'
+prints '! resource.nowhere/no-quorum: vip is not running anywhere'
 helps 'two_node: 1'
 sed 's/fence_ipmilan/fence_scsi/' "$examples/fence-race.xml" >"$work/scsi.xml"
 with_cib 0 scsi.xml 'steps: [{after: 1s, cut: beta}]'
@@ -78,7 +78,7 @@ test_case "a stop that hangs leads to fencing, and a fence device can share its 
 
 with_cib 0 "$examples/fence-race.xml" 'resources: {vip: {runs_on: beta}}
 steps: [{hang: vip, operation: stop, on: alpha}, {after: 1s, fail: vip}]'
-in_order 'vip fails on alpha' 'the monitor operation of vip on alpha returns: not running' 'Timed Out' 'fences alpha'
+in_order 'vip fails on alpha' 'the monitor operation of vip on alpha fails: not running' 'Timed Out' 'fences alpha'
 with_cib 1 "$examples/fence-race.xml" 'resources: {ipmi-alpha: {host: alpha}}
 steps: [{after: 1s, kill: alpha}]'
 in_order 'the device does not answer' '! fencing.fails' '! resource.nowhere/fencing'
@@ -148,6 +148,6 @@ helps 'pcs stonith create pdu'
 says_last 'pacemaker did not start any resource'
 cluster 2 "nodes: [a, b]
 cib: $examples/fence-race.xml"
-says 'has the node "alpha", but corosync has "a"'
+says 'the node names in the CIB (such as "alpha") do not match'
 
 finish

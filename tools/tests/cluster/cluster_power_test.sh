@@ -15,7 +15,7 @@ steps:
   - {after: 20s, run: "perl -e \"syscall 169, 0xfee1dead, 672274793, 0x4321fedc\"", on: b}
   - {after: 30s, start: b}
   - {after: 35s, run: cat /proc/uptime, on: b, prints: "65.0"}'
-in_order '1.000000 b is off: reset by the plan' 'b is off, so the step does nothing there' '4.000000 b boots' \
+in_order '1.000000 b is off: reset by the plan' 'b is powered off, so the step is skipped on this node' '4.000000 b boots' \
   'b quorate: a b' 'b is off: reset locally by sh' 'b boots' 'b is off: powered off locally by perl' \
   '30.000000 * start: b'
 [[ $out != *'| runs'* && $out != *'| lives'* && ${out#*powered off} != *boots* ]] || fail "$last" "$out"

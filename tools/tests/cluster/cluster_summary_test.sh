@@ -26,14 +26,14 @@ with_cib 0 many.xml 'steps:
   - {fail: ipmi-beta}
   - {after: 5s, run: crm_resource --fail -r frail -N alpha}'
 tells 'spare stays stopped: it has target-role=Stopped (spare-set)'
-tells 'frail runs nowhere: it failed on alpha (frail-set)'
-tells 'vip runs nowhere: it is banned on alpha (cli-ban-vip-on-alpha), standby is set on beta (nodes-2-standby)'
-tells 'near runs nowhere: it must run with vip, which is not running on alpha (with-vip)'
-tells 'far runs nowhere: it must not run with last, which is running on alpha (not-with-last)'
-tells 'later runs nowhere: it is waiting for vip on alpha (after-vip)'
-tells 'ticketed runs nowhere: the ticket site is not granted (by-ticket)'
-tells 'first runs nowhere: it has target-role=Stopped (first-meta_attributes-target-role)'
-tells 'second runs nowhere: it depends on first, which is not running on alpha (pair)'
+tells 'frail is not running anywhere: it failed on alpha (frail-set)'
+tells 'vip is not running anywhere: it is banned on alpha (cli-ban-vip-on-alpha), standby is set on beta (nodes-2-standby)'
+tells 'near is not running anywhere: it must run with vip, which is not running on alpha (with-vip)'
+tells 'far is not running anywhere: it must not run with last, which is running on alpha (not-with-last)'
+tells 'later is not running anywhere: it is waiting for vip on alpha (after-vip)'
+tells 'ticketed is not running anywhere: the ticket site is not granted (by-ticket)'
+tells 'first is not running anywhere: it has target-role=Stopped (first-meta_attributes-target-role)'
+tells 'second is not running anywhere: it depends on first, which is not running on alpha (pair)'
 says 'the fence device ipmi-beta is stopped'
 says 'ipmi-beta needs a cleanup on alpha'
 
@@ -45,7 +45,7 @@ with_cib 0 "$examples/fence-race.xml" 'steps:
   - {after: 15s, repair: vip}
   - {run: crm_resource -r vip --meta -p target-role -v Stopped; crm_resource --cleanup}
   - {after: 20s, stop: beta}' --clause='[rm]*'
-tells 'vip runs nowhere: it has target-role=Stopped'
+tells 'vip is not running anywhere: it has target-role=Stopped'
 says 'members.prompt, members.stable, members.return'
 
 test_case 'pacemaker declines a request to fence, which then excuses nothing'
@@ -56,7 +56,7 @@ with_cib 1 "$examples/fence-race.xml" 'steps:
   - {after: 4s, run: attrd_updater -N alpha -n terminate -D}
   - {after: 6s, run: crm_attribute -n maintenance-mode -D}
   - {after: 12s, cut: beta}'
-in_order 'alpha wants to fence alpha' 'alpha does not fence alpha: pacemaker manages no resource' \
+in_order 'alpha wants to fence alpha' 'alpha does not fence alpha: pacemaker is not managing' \
   '! fencing.all-off/race'
 
 test_case 'a healthy node may be fenced on request'
@@ -101,18 +101,18 @@ with_cib 0 circle.xml 'steps:
   - {fail: vip}
   - {after: 15s, repair: vip}
   - {run: crm_resource --ban -r vip -N alpha; crm_resource --ban -r vip -N beta}'
-tells 'vip runs nowhere: it is banned on alpha (cli-ban-vip-on-alpha)'
-tells 'held runs nowhere: it failed with on-fail=block (held-check)'
+tells 'vip is not running anywhere: it is banned on alpha (cli-ban-vip-on-alpha)'
+tells 'held is not running anywhere: it failed with on-fail=block (held-check)'
 
 with_cib 0 "$examples/fence-race.xml" 'steps:
   - {run: crm_resource --move -r vip -N beta; crm_resource -D -r ipmi-beta -t primitive}
   - {after: 5s, run: crm_resource -D -r ipmi-alpha -t primitive}
   - {after: 10s, kill: beta}'
-tells 'beta is not fenced'
+tells 'beta has not been fenced'
 
 test_case 'a guess is marked as one'
 
 with_cib 1 "$examples/diskless-sbd.xml" 'programs: logger about sbd'
-says 'seems to start sbd'
+says 'cmapsim does not start sbd'
 
 finish

@@ -52,7 +52,7 @@ programs: ['sleep 5; until corosync-cfgtool -s | grep -q disconnected; do sleep 
 END
 partial=(--each-failure "$work/partial.yaml" --json="$work/partial.json" --junit="$work/partial.xml")
 row 0 10 "${partial[@]}"
-in_order 'alpha loses beta' program.exit 'no configuration change is known' 'only with --strict'
+in_order 'alpha loses beta' program.exit 'knows of no configuration change' 'only with --strict'
 grep -q '<system-out>program.exit' "$work/partial.xml" || fail "$last" 'JUnit lacks the finding'
 [[ $(jq '.[0].rows[0] | .has_finding and .needs_strict' "$work/partial.json") == true ]] ||
   fail "$last" 'JSON lacks the finding'
@@ -101,7 +101,7 @@ cib "<group id='site'>${vip%/>}><meta_attributes id='m'><nvpair id='own' name='i
   </meta_attributes></primitive><meta_attributes id='n'>$(pairs is-managed=false)</meta_attributes>
   </group>${vip/vip/other}" stonith-enabled=false
 row 0 1 "${two[@]}"
-prints 'it is unmanaged, because site has is-managed=false'
+prints_wrapped 'it is unmanaged, because site has is-managed=false'
 
 cib "$vip" stonith-watchdog-timeout=4
 row 1 1 "$work/three.conf" "$work/cib.xml"
@@ -111,14 +111,15 @@ in_order 'after logging' 'too short' 'worst problem: even without a failure' \
 printf '%s\n' '==Dumping header on disk /dev/sdb' 'Timeout (watchdog) : 10' 'Timeout (msgwait)  : 20' >"$work/dump"
 cib "$(device fence_sbd)$vip" stonith-timeout=10s
 row 1 1 "${two[@]}" "$work/dump"
-in_order 'remedy.fence-timeout' 'msgwait of 20 s' 'stonith-timeout=29s' 'it helps'
+prints_wrapped 'takes at least 20 s'
+in_order 'remedy.fence-timeout' msgwait 'stonith-timeout=29s' 'it helps'
 call 2 cluster "$work/three.conf" "$work/dump" --strict --runs=1 --shard=1/99 --findings="$work/rows"
 says 'dump has no effect'
 
 printf 'service {\nname: pacemaker\n}\nmine {\nname: x\n}\ntotme {\ntoken: 1\n}\n' | cat "$work/three.conf" - >"$work/old.conf"
 row 0 1 "$work/old.conf"
 says 'service.name has no effect: only corosync 1'
-says 'expected totem.token'
+says 'use totem.token'
 [[ $err != *nodelist.node.name* ]] || fail "$last" 'suggests a setting of another section' "$err"
 
 finish

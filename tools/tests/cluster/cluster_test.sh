@@ -103,7 +103,7 @@ if [[ $(corosync -v) == *"'3.1.7'"* ]]; then
     IFS='`' read -r _ command _ id _ <<<"$row"
     eval "call 1 ${command#cmapsim }"
     prints "! $id:"
-    says "$id is a known defect"
+    says "$id is a known corosync defect"
   done
   for plan in fixtures/clusters/findings/*.yaml; do
     [[ ${rows[*]} == *"$plan\` | \`$(sed -n '1s/^# \([^:]*\):.*/\1/p' "$plan")\`"* ]] ||

@@ -45,7 +45,7 @@ steps:
 test_case 'a start of sbd that outlasts its timeout keeps the node out'
 boot=5s with_cib 0 "$examples/sbd-disk.xml" "sbd: {SBD_DELAY_START: 20, TimeoutStartSec: 15s}
 steps: [{after: 1s, reset: beta}]"
-prints 'beta stays out of the cluster: systemd aborts the start of sbd after 15s'
+in_order 'beta stays out of the cluster: systemd aborts the start of sbd' 15s
 says 'timeout.conf, under [Service], set TimeoutStartSec=29'
 says 'tried, and it helps'
 

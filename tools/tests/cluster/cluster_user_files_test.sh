@@ -56,9 +56,9 @@ for words in 'using "report/beta/corosync.conf"' 'using "alpha/cib.xml"' 'is a c
   'ignores the property "colour"' 'ignores the value "fenced"' 'the simulation ignores standby' 'app moves to beta'; do
   says "$words"
 done
-says 'kept, which keeps its value'
+says 'kept, whose value is taken from'
 says 'ignores the value "suicide" of placement-strategy'
-[[ $err != *'attribute planned,'* && $err != *differently* ]] || fail "$last" 'has a wrong note' "$err"
+[[ $err != *'attribute planned,'* && $err != *'but with the real agents'* ]] || fail "$last" 'has a wrong note' "$err"
 
 bzip2 -c report/alpha/cib.xml >pe-input-1.bz2
 call 2 cluster pe-input-1.bz2
@@ -91,9 +91,10 @@ cib "$unfenced" "<primitive id='one' class='systemd' type='x'/><primitive id='tw
   "<op_defaults><meta_attributes id='d'><rule id='d-r' score='INFINITY'><rsc_expression id='d-e' class='lsb'/></rule>
     <nvpair id='d-t' name='timeout' value='100s'/></meta_attributes></op_defaults>" >loop.xml
 with_cib 2 loop.xml ''
-says 'pacemaker treats one differently'
+says 'the results for one may be wrong'
+says 'but with the real agents'
 in_order 'flag starts' 'flag stops' 'flag starts'
-says_last 'starts or promotes flag repeatedly'
+says_last 'keeps starting or promoting flag'
 
 test_case 'stand-ins'
 
@@ -123,7 +124,7 @@ steps:
   - {fail: registers, on: alpha}
   - {fail: db}'
 says ' (assumed)'
-says 'the promotion scores of db are assumed'
+says 'the promotion scores of db are guessed'
 says 'takeover is promoted on beta, and stopped on alpha'
 says 'local comes back on alpha;'
 

@@ -47,11 +47,11 @@ for shell in sh bash; do
   chmod +x "$work/w.sh"
   pair 2 "programs: cd $work && ./w.sh"
   says_last '"mydaemon" was not found on '
-  says_last ', in line 3 of ./w.sh'
+  says_last ' (line 3 of ./w.sh)'
 done
 pair 0 'steps: [{run: "if optional; then exit 1; fi", status: 0}]'
 pair 0 'steps: [{run: sleep 1d}, {run: optional && echo yes; true}]'
-says_last 'part of "sleep 1d" is not judged: the command was still running at the end'
+says_last 'part of "sleep 1d" is not judged: the command was still running when the run ended'
 says_last '"optional" was not found'
 # shellcheck disable=SC2016 # the node expands it
 pair 1 'steps: [{run: "echo $((1 + 1)) files; echo $((1 + 2)) are bad; exit 1", status: 0}]'

@@ -100,7 +100,7 @@ refuses 'is longer than' /dev/zero
 test_case 'the page is not printed on a terminal'
 script --quiet --return --command "stty cols 80 && '$cmapsim' report good.json" typescript >out </dev/null
 status=$?
-[[ $status == 2 && $(wc -l <out) == 2 && $(<out) == *--output=report.html* ]] || fail "a page on a terminal: status $status" "$(head -c 300 out)"
+[[ $status == 2 && $(wc -l <out) == 1 && $(<out) == *--output=report.html* ]] || fail "a page on a terminal: status $status" "$(head -c 300 out)"
 
 test_case 'an output that cannot be written, or is an input'
 cp good.json kept.json

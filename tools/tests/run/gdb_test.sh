@@ -21,7 +21,7 @@ run 2 --gdb=soon -- true
 says '"soon" is invalid; expected crash, fault, end'
 commands bt
 run 2 --gdb=crash -- $client totem.cluster_name
-says 'the program does not crash'
+says 'the program did not crash'
 run 2 --gdb=-5s -- true
 says 'that time is before the start of the run'
 run 0 --gdb=1.5ms -- $client totem.cluster_name
@@ -119,7 +119,7 @@ same_files 'gdb changes the trace' "$work/alone" "$work/seen"
 commands 'rewind soon' 'rewind 1h' 'rewind 5s' 'print round'
 run 0 --gdb=25s -- $client totem.cluster_name
 says 'rewind: "soon" is invalid'
-says 'the run ends before that time'
+says 'the run ended before that time'
 prints '$1 = 0'
 
 # No limit of real time runs meanwhile.

@@ -334,7 +334,7 @@ TEST_F(IsolationLiveTest, WhereNeitherLayerCanBeHadNothingIsRun) {
       {"Neither", WithoutNamespaces() + UnderSupervisor(), false, false}, "touch " + mark));
   EXPECT_EQ(result.status, 2) << result.err;
   EXPECT_FALSE(std::filesystem::exists(mark));
-  EXPECT_NE(result.err.find("from a real corosync on this machine: namespaces: clone: "),
+  EXPECT_NE(result.err.find("on this machine: namespaces are unavailable (clone: "),
             result.err.npos)
       << result.err;
   EXPECT_NE(result.err.find("--security-opt seccomp=unconfined"), result.err.npos) << result.err;

@@ -78,7 +78,7 @@ run 0 -- $clocks busy-signal
 prints_just '2000 ms'
 run 1 --call-limit=300000 --trace="$work/trace" -- $clocks endless
 says 'cmapsim: livelock calls after '
-says 'made more than 300000 calls without waiting; --call-limit=N'
+says 'made more than 300000 interposed calls without waiting; --call-limit=N'
 (($(wc -l <"$work/trace") < 260000)) || fail "$last" "the trace has each call"
 
 # The plan's `clock` changes that.
@@ -165,7 +165,7 @@ says 'took more than 200ms of real time'
 # It computes for too long.
 run 1 --cpu-limit=200ms -- $clocks compute
 says 'cmapsim: limit cpu-time after 0 of virtual time'
-says 'used more than 200ms of CPU time without making a call; --cpu-limit=DURATION'
+says 'used more than 200ms of CPU time without making an interposed call; --cpu-limit=DURATION'
 
 # The program writes too much, or a child does.
 run 1 --output-limit=4MiB -- $clocks prints

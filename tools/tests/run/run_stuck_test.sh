@@ -41,7 +41,7 @@ search 1 'finding: waits for ever' sweep --jobs=1 --faults='service.reply.error 
 shows_deadlock
 expect 0 'What each thread is doing:' cat "$work"/findings/*/*/finding.txt
 shows_deadlock
-expect 2 'fails even without faults: livelock' "$cmapsim" sweep --jobs=1 --output="$work/findings" -- "$work/stuck" calls
+expect 2 'fails even without faults: it ends with "livelock' "$cmapsim" sweep --jobs=1 --output="$work/findings" -- "$work/stuck" calls
 shows_busy calls
 
 finish

@@ -154,7 +154,7 @@ test_case 'wrong use'
 run 2 -- no-such-program
 says 'cannot find the program no-such-program in PATH'
 run 2 -- ./no-such-program
-says 'is not a program'
+says 'is not an executable file'
 run 2
 says 'program is required'
 run 2 --plan=no-such-plan.yaml -- true

@@ -36,7 +36,7 @@ must_have 'the trace' "$(<"$work/trace")" '* 0 libcmap.call.error nth=2 function
 run 2 --plan="$work/plan.yaml" -- corosync-cmapctl -g totem.cluster_name
 says 'fault 0, libcmap.call.error, was never injected'
 echo 'steps: [{op: initialize}]' >>"$work/plan.yaml"
-expect 2 'is only for programs and unit tests' tools/cmapsim replay "$work/plan.yaml"
+expect 2 'can be used only with programs and unit tests' tools/cmapsim replay "$work/plan.yaml"
 
 test_case 'parts of the plan that had no effect'
 cat >"$work/undone.yaml" <<'END'
@@ -85,7 +85,7 @@ says 'step 0, service, had no effect: the service was already running'
 says 'step 2, service, had no effect: the service was not running'
 [[ $err != *'step '[13]* ]] || fail "$last" "$err"
 says 'never switched threads'
-says 'switch 0 of `schedule` had no effect'
+says 'switch 0 in `schedule` had no effect'
 says 'standard input buffers only 64 KiB'
 write_plan 'schedule: {one_in: 1, switches: [{task: 1}]}'
 run 0 --strict --plan="$work/plan.yaml" -- fixtures/programs/joins_threads
@@ -94,8 +94,8 @@ if [[ -x /usr/sbin/corosync ]]; then
 keys: [{key: app.a, value: uint8:1, read_only: true}, {key: stats.srp.mcast_tx, value: uint64:7}]
 steps: [{op: member, node: 1, status: joined, address: 10.0.0.9}]'
   run 2 --strict --corosync --plan="$work/plan.yaml" -- true
-  for text in '`corosync: 3.1.10.24` had' '`keys` did not' '`read_only` of app.a had' \
-    'stats.srp.mcast_tx was not set' '`address` of step 0' 'the node was already running'; do
+  for text in '`corosync: 3.1.10.24` had' '`keys` cannot replace' '`read_only` for app.a had' \
+    'stats.srp.mcast_tx was not set' '`address` in step 0' 'the node was already running'; do
     says "$text"
   done
   run 0 --strict --plan="$work/plan.yaml" -- true
@@ -105,14 +105,14 @@ steps: [{op: member, node: 1, status: joined, address: 10.0.0.9}]'
 fi
 write_plan 'steps: [{op: reload, deleted: [nodelist.node.0., totem.tokne, totem.version]}]'
 run 2 --strict --plan="$work/plan.yaml" -- sleep 1
-says 'totem.tokne in `deleted` of step 0, reload, had no effect: there is no such key'
+says 'deleting totem.tokne in step 0, reload, had no effect: there is no such key'
 [[ $err != *'version in'* && $err != *'0. in'* ]] || fail "$last" "$err"
 
 test_case 'services that the simulated one lacks'
 run 0 -- corosync-cmapctl -g totem.version
 [[ $err != *note* ]] || fail "$last" "$err"
 run 1 -- corosync-quorumtool -s
-says "note: the program tried to use corosync's quorum, but only CMAP is simulated; use --corosync"
+says "note: the program tried to use other corosync services (quorum), but only CMAP is simulated; use --corosync"
 
 test_case 'statistics: clients cannot set them, and they count by themselves'
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: stats.srp.mcast_tx, value: uint64:7}]\n' >"$work/statistic.yaml"

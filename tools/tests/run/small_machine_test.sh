@@ -64,7 +64,7 @@ with_shm() { # SIZE STATUS TEXT ARGUMENT...
     sh -c 'mount -t tmpfs -o "size=$0" tmpfs /dev/shm && exec "$@"' "$1" "$cmapsim" "${@:4}"
 }
 if unshare --map-root-user --mount mount -t tmpfs tmpfs /dev/shm 2>/dev/null; then
-  with_shm 1m 2 'space in /dev/shm, which has 1 MiB' run -- corosync-cmapctl -g totem.version
+  with_shm 1m 2 'space in /dev/shm, whose size is 1 MiB' run -- corosync-cmapctl -g totem.version
   with_shm 1m 2 '--shm-size=' sweep --output="$work/findings" -- corosync-cmapctl -g totem.version
   with_shm 4m 2 '--shm-size=' cluster fixtures/clusters/two-nodes.yaml
   # A page of a mapped file that the machine cannot give is SIGBUS.

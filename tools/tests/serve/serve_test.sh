@@ -26,7 +26,7 @@ done
 test_case 'messages name services that are not served'
 call 0 serve -- sh -c 'corosync-quorumtool -s; corosync-quorumtool -s; corosync-cmapctl -g totem.version'
 prints 'totem.version (u32) = 2'
-[[ $err == *"cmapsim: refused a connection to corosync's quorum service: only cmap is available"* ]] ||
+[[ $err == *"cmapsim: refused a connection to corosync's quorum service: only the cmap service is available"* ]] ||
   fail "$last" "$err"
 
 test_case "the command's status"

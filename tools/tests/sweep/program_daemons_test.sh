@@ -72,7 +72,7 @@ search 0 '' fuzz --corosync "$short" --runs=4 --jobs=1 -- $member waits
 test_case 'a sample is never complete'
 echo '{cmapsim: 1, steps: [{op: signal, signal: SIGTERM, after: 1500ms}]}' >"$work/shorter.yaml"
 sweep 0 ': a sample' 'host.*' --plan="$work/shorter.yaml" -- $member waits
-sample='^no finding in a sample: ([0-9]+) of ([0-9]+) faults; --every-point injects them all$'
+sample='^no finding in a sample: ([0-9]+) of ([0-9]+) faults were tried; use --every-point to try them all$'
 [[ $(grep -v '^cmapsim: \|^sweep' <<<"$out" | tail -n 1) =~ $sample && $out != *complete* &&
   ${BASH_REMATCH[1]} -lt ${BASH_REMATCH[2]} ]] || fail "$last" 'no sample in the last line' "$out"
 # --for takes no sample, so the shards with and without it divide different faults.

@@ -30,7 +30,7 @@ takes_one_event|host.epoll_wait.delay|silently stopped
 works_in_handler|host.signal*|no end after signal
 starves_signal|peer set * steadily|no end after signal|stays inside a single cmap_dispatch call
 starts_thread_early|schedule|silently stopped
-misses_new_member|peer set uint64, *|silently stopped|it tracks without CMAP_TRACK_ADD
+misses_new_member|peer set uint64, *|silently stopped|it calls cmap_track_add without CMAP_TRACK_ADD
 reads_beside_callback|peer set* between two calls|silently stopped|threads use the same handle concurrently
 trusts_event|slow callback*|crash: cmap_get_uint32|slow callback + peer delete, slow callback + peer set string
 END
@@ -125,8 +125,8 @@ END
 wrong_and_right --plan="$work/situations.yaml" <<'END'
 cuts_text|peer set string|wrong answer|shows "text -" after changes to app.text
 keeps_count|peer delete*|wrong answer|shows "2 limits" after changes to
-misses_signal|host.signal*waits|no end after signal|if SIGTERM arrives after the program checks its flag
-takes_silence|peer delete*|wrong answer|the change of disk.released is reverted
+misses_signal|host.signal*waits|no end after signal|if SIGTERM arrives after the program checks its signal flag
+takes_silence|peer delete*|wrong answer|a change to disk.released is reverted
 wakes_early|host.signal*sleep|wrong answer|when SIGUSR1 interrupts sleep, as if
 END
 
@@ -162,7 +162,7 @@ steps:
   - {op: signal, signal: SIGTERM, after: 200s}
 END
 wrong_and_right --plan="$work/soon.yaml" <<'END'
-drops_events|host.malloc*|wrong answer|an allocation fails while the program handles an event
+drops_events|host.malloc*|wrong answer|an allocation fails during event handling
 keeps_mark|service.reply.*|lost change|leaves alerts.muted set to uint8:1
 listener_ends|service.reply.*|silently stopped|long after the fault it still does not print
 END
@@ -189,7 +189,7 @@ added_keys: [{key: app.limit, value: uint32:3}, {key: app.mode, value: uint32:4}
 END
 sweep 1 --faults='service.reply.*' --plan="$work/keys.yaml" -- corosync-cmapctl -D app.
 prints 'finding: lost change: cmap_iter_next'
-prints 'the map still has app.mode'
+prints 'the map still contains app.mode'
 # A monitor that says why it ends is not a finding, whatever its status.
 sweep 0 --faults='service kill*' -- corosync-cmapctl -t totem.
 

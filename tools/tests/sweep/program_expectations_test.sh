@@ -105,7 +105,7 @@ sweep 0 'no finding' --plan="$work/plan.yaml" "${again[@]}"
 
 test_case '--again injects only the fault of a finding'
 cp -r "$work/findings/set_unchecked_wrong" "$work/again"
-faults='*' sweep 1 '1 fault, 1 run,' --again="$work/again" -- $wrong
+faults='*' sweep 1 'single faults: 1 planned; 1 of 1 fault point hit; injected successfully in 1 of 1 run' --again="$work/again" -- $wrong
 faults='*' sweep 0 'no finding' --again="$work/again" -- ${wrong/_wrong/_right}
 faults='*' sweep 2 'cmapsim-findings/PROGRAM' --again="$work/findings" -- $wrong
 one=$(echo "$work"/again/lost-change-*)
@@ -137,7 +137,7 @@ done
 test_case '--again does not pass while it leaves out a finding'
 cp -r "$one" "$work/again/other"
 sed -i '/^transport:/d; /^cmapsim:/a transport: socket' "$work/again/other/trial.yaml"
-faults='*' sweep 2 'skipped 1 finding for the other transport' --again="$work/again" -- ${wrong/_wrong/_right}
+faults='*' sweep 2 'skipped 1 finding found with the other transport' --again="$work/again" -- ${wrong/_wrong/_right}
 
 test_case 'a sweep removes only the files that it wrote'
 own=(sweep --findings="$work/own" -- "$work/client")

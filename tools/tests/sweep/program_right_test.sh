@@ -52,7 +52,7 @@ for script in fence_agent.sh set_property.sh exporter.py token_timeout.py; do
   search 0 'no finding' sweep --plan=$scripts/cluster.yaml \
     --shard=$((GTEST_SHARD_INDEX + 1))/"$GTEST_TOTAL_SHARDS" -- "$scripts/$script"
   prints ': complete'
-  prints 'get only service faults'
+  prints 'only service faults are injected into the corosync tools'
 done
 
 finish

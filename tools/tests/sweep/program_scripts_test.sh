@@ -52,7 +52,7 @@ def main():
         logging.exception("app.mode is not supported")
 main()'
 
-search 2 'even without faults: exit 2: CRITICAL: no ring;' sweep -- sh -c 'echo CRITICAL: no ring; echo; exit 2'
+search 2 'even without faults: it exits with status 2 after printing "CRITICAL: no ring";' sweep -- sh -c 'echo CRITICAL: no ring; echo; exit 2'
 
 test_case 'a finding names the command of a tool, and no place in it'
 search 1 'called from the command corosync-cmapctl -g totem.version' sweep --faults='service.accept.refuse ENOMEM' \

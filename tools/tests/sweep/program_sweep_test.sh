@@ -37,7 +37,7 @@ steps:
   - {op: signal, signal: SIGTERM, after: 3h}
 END
 sweep 1 'finding: silently stopped' --plan="$work/changes.yaml" --faults=host.send.delay -- $clients/tracks_late_wrong
-prints '"limit 7" after a change of app.limit'
+prints '"limit 7" after a change to app.limit'
 sweep 0 'no finding' --plan="$work/changes.yaml" --faults=host.send.delay -- $clients/watcher_right
 
 test_case 'memory that is kept at each change'
@@ -66,7 +66,7 @@ END
 test_case 'a defect in an error path takes two faults'
 sweep 0 'no finding' --faults='service.reply.*' -- $clients/retry_unchecked_wrong
 sweep 1 'finding: lost change' --faults='service.reply.*' --pairs -- $clients/retry_unchecked_wrong
-[[ $out == *"two at a time: "*": complete"* ]] || fail 'pairs' "they are not complete" "$out"
+[[ $out == *"fault pairs: "*": complete"* ]] || fail 'pairs' "they are not complete" "$out"
 sweep 0 'no finding' --faults='service.reply.*' --pairs -- $clients/retry_unchecked_right
 sweep 0 'no finding' --faults='service[ .][pk]*' --pairs -- $clients/watcher_right
 
@@ -126,10 +126,10 @@ sweep 0 'no finding' --faults='host.signal SIGINT*' -- sh -c 'echo "$(echo token
 
 test_case 'programs that cannot be swept, or show little, and what to do'
 sweep 2 'it needs a terminal, ' -- /bin/sh -c 'echo "stdin is not a terminal" >&2; exit 1'
-sweep 2 'exit 1 without a message; it may need arguments' -- /bin/false
+sweep 2 'exits with status 1 without a message; it may need arguments' -- /bin/false
 sweep 2 'a plan or a program is required'
 sweep 2 'cannot find the program nothing-like-it' -- nothing-like-it
-sweep 2 'fails even without faults: exit 1' -- corosync-cmapctl -g no.such.key
+sweep 2 'fails even without faults: it exits with status 1' -- corosync-cmapctl -g no.such.key
 sweep 0 'no finding' --faults='service.*' --expect-exit=1 -- corosync-cmapctl -g no.such.key
 sweep 2 'is not repeatable even without faults' -- /bin/sh -c ': | readlink /proc/self/fd/0'
 sweep 2 'expected an extended regular expression' --ignore='(' -- corosync-cmapctl

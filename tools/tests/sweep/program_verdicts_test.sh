@@ -26,18 +26,18 @@ while IFS='|' read -r client argument faults words; do
   prints '1 finding'
   sweep 0 'no finding' "$limit" --faults="$faults" -- "$clients/${client}_right" ${argument:+"$argument"}
 done < <(rows_of_part <<'END'
-shows_zero||service.reply.error*|reports no error, but shows "limit 0"
+shows_zero||service.reply.error*|outputs "limit 0" instead of reporting an error
 exits_with_zero||service.*|but exits with status 0
-counts_twice||service.reply.error*|counts changes twice: it shows "2 changes" instead of "1 changes"
+counts_twice||service.reply.error*|counts changes twice: it outputs "2 changes" instead of "1 changes"
 trusts_listed_length||*between two calls|app.mode gets shorter after cmap_iter_next
-thread_tracks_late||*between two calls|never sees that app.limit is uint32:20
+thread_tracks_late||*between two calls|never sees the new value of app.limit (uint32:20)
 loses_wake_up||peer set uint32|changes twice within 2ms
 serves_stale||service kill|continues to print "app_limit 10"
-serves_stale|/run/metrics|service kill|"/run/metrics: app_limit 0", as if the key did not exist
+serves_stale|/run/metrics|service kill|"/run/metrics: app_limit 0" instead of reporting an error; it treats the failure as a missing key
 serves_stale|-|service kill|continues to print "round
-keeps_role||service kill|acts as the leader: it keeps "/run/role: leader"
+keeps_role||service kill|acts as the leader: it does not remove "/run/role: leader"
 stays_leader||service kill|acts as the leader: it keeps producing "running the job"
-stays_leader|/run/leader|service kill|acts as the leader: it keeps "/run/leader is empty"
+stays_leader|/run/leader|service kill|acts as the leader: it does not remove "/run/leader is empty"
 stays_leader|-|service kill|acts as the leader: it never retracts "elected"
 named_leader|fence-watch|service kill|acts as the leader: it never retracts "in charge"
 named_leader|handing over|service kill|acts as the leader: it never retracts "in charge"
@@ -49,10 +49,11 @@ END
 test_case 'a finding says what the trace shows'
 while IFS='|' read -r client faults words; do
   sweep 1 "$words" --faults="$faults" -- "$clients/${client}_wrong"
-  [[ $out != *'keeps running'* && $out != *'program continues'* && $out != *'double free of'* ]] || fail "$last" 'says more than happens' "$out"
+  [[ $out != *'keeps running'* && $out != *'program continues'* && $out != *'double free, because'* ]] || fail "$last" 'says more than happens' "$out"
   sweep 0 'no finding' --faults="$faults" -- "$clients/${client}_right"
 done <<'END'
-misses_new_key|peer set*|when the key nodelist.node.1.name is added, although it does if the key exists at the start: it tracks without CMAP_TRACK_ADD
+misses_new_key|peer set*|ignores the key nodelist.node.1.name if it is added after startup
+misses_new_key|peer set*|because it calls cmap_track_add without CMAP_TRACK_ADD
 shares_handle|host.send.delay|threads use the same handle concurrently, and can get each other's replies: cmap_get_uint32 of
 END
 sweep 0 'no finding' --faults='peer set*' -- "$clients/misses_new_key_right" nodelist.node.0.name
@@ -67,7 +68,7 @@ if is_long_part; then
 
   # A word in a name does not admit that a value is unknown.
   for name in stale-watch unknown; do
-    sweep 1 "but shows \"$name: limit 0" "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
+    sweep 1 "the program outputs \"$name: limit 0" "$limit" --faults='service.reply.error*MEMORY' -- sh -c \
       '"$1" | sed "s/^/$0: /"' $name $clients/shows_zero_wrong
   done
 
@@ -121,7 +122,7 @@ ends 0 cc -o "$work/polls" fixtures/programs/others/polls_often.c -lcmap
 write_plan 'added_keys: [{key: app.limit, value: uint32:10}]
 steps: [{op: set, by: peer, after: 15ms, key: app.limit, value: uint32:20}]'
 sweep 0 'no finding' --plan="$work/plan.yaml" --faults='peer set uint32' -- "$work/polls"
-sweep 2 'the trace is full' --plan="$work/plan.yaml" --faults='service.reply.error*AGAIN' --shard=1/2 \
+sweep 2 'the trace reaches its size limit' --plan="$work/plan.yaml" --faults='service.reply.error*AGAIN' --shard=1/2 \
   -- "$work/polls" stuck
 
 test_case 'a server, and the recipe for it'
