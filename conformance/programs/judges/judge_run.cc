@@ -35,9 +35,11 @@ bool MayBeExcusedByOtherOrder(const ProgramFinding& finding) {
           kind == FindingKind::kStopped || kind == FindingKind::kNoRecovery);
 }
 
-bool IsCrashHangOrLivelock(const MaybeFinding& finding) {
+// For trials with many events, in which a correct program may also reach the limit on real time.
+bool IsCrashHangOrLivelock(const MaybeFinding& finding, const ProgramOutcome& run) {
   using enum FindingKind;
-  return finding && (finding->kind == kCrash || finding->kind == kHang || finding->kind == kSpins);
+  return finding && (finding->kind == kCrash || finding->kind == kSpins ||
+                     (finding->kind == kHang && run.ending.limit != RunLimit::kRealTime));
 }
 
 bool EndsByItself(const Baseline& baseline) { return baseline.signal_ns < 0 && !baseline.waits; }
@@ -309,8 +311,8 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
     auto finding = JudgeProgram(baseline_, trial, run);
     // Ignore a full trace, because this trial's many events can fill it even without a busy loop.
     const bool is_full = run.ending.limit == RunLimit::kTrace;
-    return or_expected(IsCrashHangOrLivelock(finding) && !is_full ? finding
-                                                                  : JudgePiledUpHandles(run));
+    return or_expected(IsCrashHangOrLivelock(finding, run) && !is_full ? finding
+                                                                       : JudgePiledUpHandles(run));
   }
   if (baseline_.daemon) {
     auto finding = or_expected(JudgeProgram(baseline_, trial, run));
@@ -320,7 +322,7 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
   if (IsSilence(baseline_, trial)) return or_expected(JudgeSilence(baseline_, trial, run));
   if (IsStream(baseline_, trial)) {
     auto finding = JudgeProgram(baseline_, trial, run);
-    return or_expected(IsCrashHangOrLivelock(finding)
+    return or_expected(IsCrashHangOrLivelock(finding, run)
                            ? finding
                            : JudgeStream(baseline_, trial, run, control_runs));
   }

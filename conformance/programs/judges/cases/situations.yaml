@@ -182,7 +182,10 @@
 - finds: no end after signal [stream] as long as app.limit keeps changing (every 1s for 5m)
   given: STREAM; control(signal@2h) 2h ends exit 0
   breaks: [2h 300x1s HEARS_7; 125m ends exit 0, 3h ends until]
-  keeps: [2h 60x1s HEARS_7; 121m ends exit 0, 125m ends exit 0]
+  keeps:
+    - 2h 60x1s HEARS_7; 121m ends exit 0
+    - 125m ends exit 0
+    - 2h 60x1s HEARS_7; ends limit real-time  # the stream itself may take that long
   unless:
     it also ends late without the changes: control(signal@2h) 123m ends exit 0
 - finds: no end after signal [stream] stays inside a single cmap_dispatch call
@@ -215,14 +218,14 @@
     it always prints one: usual TRACEBACK
 
 # piles.cc
-- finds: left open [iterators] it repeats cmap_iter_init of node. without cmap_iter_finalize
+- finds: left open [iterators] it repeats cmap_iter_init of node. without calling cmap_iter_finalize
   given: LASTING; CONNECTS; 1h 256x1s BECOMES_7
   breaks: 1h 8x1s iter_init key=node. -> CS_OK iter=i{}
   keeps: ['1h 7x1s iter_init key=node. -> CS_OK iter=i{}', '1h 99x1ms iter_init key=node. -> CS_OK iter=i{}']
   unless:
     it tries to end them: 61m 8x1s iter_finalize iter=i{} -> CS_ERR_LIBRARY
     each has its own connection: 1h 8x1s CONNECTS
-- finds: left open [trackers] it repeats cmap_track_add of app.limit without cmap_track_delete
+- finds: left open [trackers] it repeats cmap_track_add of app.limit without calling cmap_track_delete
   given: DAEMON; STAYS; 1m 128x1s REMADE
   breaks: 1m 8x1s track_add key=app.limit track=7 -> CS_OK track=k{}
   keeps: 1m 8x1s track_add key=node.{0} track=7 -> CS_OK track=k{0}
