@@ -29,6 +29,13 @@ TEST(ProgramCause, NamesACallThatTheStackLacksAndKeepsItsId) {
   EXPECT_EQ(cause.id, "crash-service.process.kill");
 }
 
+TEST(ProgramCause, DoesNotCallTheDelayOfARaceAFault) {
+  ProgramCause cause = CauseInCallback("libcmap.so.4+0x2678 app:main");
+  cause.trial = {{{.kind = FaultKind::kServiceReplyDelay, .delay_ns = 20 * kMillisecond}}, {}};
+  cause.trial.steps.emplace_back().key = "app.limit";
+  EXPECT_EQ(SentenceOnInjection(cause), "");
+}
+
 TEST(ProgramCause, DoesNotNameTheCallOfAnotherThread) {
   EXPECT_EQ(CauseInCallback("libqb.so.100:qb_loop_run app:main").site.function, "");
   EXPECT_EQ(CauseInCallback("libcmap.so.4+0x2678 app:main", "0 > 2 set task=1\n").site.function,

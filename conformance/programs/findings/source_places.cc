@@ -7,6 +7,7 @@
 
 #include "conformance/programs/findings/divergence.h"
 #include "conformance/programs/runs/processes.h"
+#include "conformance/programs/trials/race_windows.h"
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
@@ -175,7 +176,9 @@ std::string TextOfPlace(const ProcessStack* place) {
 }
 
 std::string SentenceOnInjection(const ProgramCause& cause) {
-  if (cause.trial.faults.empty()) return {};
+  // The delay of a race only makes room for the other client's change, which the headline names.
+  if (cause.trial.faults.empty() || IsChangeBetweenCalls(cause.trial.faults, cause.trial.steps))
+    return {};
   const std::string begin = "the fault is injected into ";
   if (cause.site.function.empty()) {
     const LibcCall call = cause.trial.faults[0].call;
