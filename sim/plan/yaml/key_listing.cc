@@ -154,10 +154,10 @@ std::vector<std::string> NotesOnKeyListing(std::string_view text, std::string_vi
     ++number;
     const auto listed = SplitListedKey(line);
     if (!listed || listed->payload) continue;
-    notes.push_back(AtPlace(
-        file_name, number, 1,
-        std::string(listed->key) + " is ignored, because its binary value is not in the listing; "
-                                   "run corosync-cmapctl with -b to include binary values"));
+    notes.push_back(AtPlace(file_name, number, 1,
+                            std::string(listed->key) +
+                                " is ignored, because its binary value is not in the listing; "
+                                "run corosync-cmapctl with -b to include binary values"));
   }
   return notes;
 }

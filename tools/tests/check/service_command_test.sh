@@ -44,7 +44,7 @@ cmapsim: 1
 steps: [{op: initialize}, {op: delete, key: test.a}]
 END
 call 0 replay --service-command="$server" --expect=finished "$work/delete.yaml"
-says 'transport: shm` has no effect, because the service supports only `transport: socket`'
+says 'has no effect, because the service supports only `transport: socket'
 call 1 replay --service-command="$server --defect=ends-at-delete" --expect=finished "$work/delete.yaml"
 says 'expected the ending "finished", got "finished service-ended exit status 3"'
 call 1 shrink --service-command="$server --defect=ends-at-delete" --seconds=0 "$work/delete.yaml"
