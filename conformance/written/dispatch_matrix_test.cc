@@ -70,10 +70,11 @@ TEST(DispatchErrnosTest, FailWithAPlanIfOneCellDiffers) {
   EXPECT_EQ(cases[0].property, "dispatch-errno/recv/1");
   EXPECT_EQ(cases[0].cases, 2);
   EXPECT_TRUE(cases[0].unlike_corosync);
-  EXPECT_EQ(cases[0].detail,
-            "expected CS_ERR_INTERRUPT, 0 callbacks, event lost, later CS_OK (as in corosync "
-            "3.1.7), got CS_OK, 1 callback, event dispatched, later CS_OK: recv call number 1 "
-            "fails with EINTR while an event is pending (dispatch mode ONE)");
+  EXPECT_EQ(
+      cases[0].detail,
+      "expected CS_ERR_INTERRUPT, 0 callbacks, event lost, later CS_OK (as in corosync "
+      "3.1.7), got CS_OK, 1 callback, event dispatched, later CS_OK; situation: recv call number 1 "
+      "fails with EINTR while an event is pending (dispatch mode ONE)");
   ASSERT_TRUE(cases[0].cell.has_value());
   const Plan plan = cases[0].cell->MakePlan();
   ASSERT_EQ(plan.faults.size(), 1U);

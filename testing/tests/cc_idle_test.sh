@@ -111,7 +111,7 @@ test_case 'a mapping writes to no real file'
 echo old >mapped
 fuzzes 0 -runs=5 -seed=1 -- maps 9<mapped
 fuzzes 2 -runs=5 -seed=1 -- maps 9<>mapped
-says 'needs mmap'
+says 'mmap as a real system call'
 [[ $(<mapped) == old ]] || fail "$last" 'it has written through a mapping'
 
 test_case 'the summary says what was simulated'

@@ -40,8 +40,8 @@ std::string WhoseDefect(const std::string& id, const FailureRow& row) {
   if (is({"resource.once", "resource.nowhere/blocked", "program.exit/pacemakerd"}))
     return "this is most likely a defect in pacemaker rather than in your configuration";
   if (is({"resource.nowhere/unstable", "members.*", "quorum.*", "group.*", "daemon.*", "links.*"}))
-    return "this is most likely caused by a defect in how corosync handles partly working links, "
-           "not by your configuration";
+    return "this is most likely a defect in corosync's handling of partly working links, rather "
+           "than in your configuration";
   return "cmapsim knows of no configuration change that fixes this finding";
 }
 

@@ -190,7 +190,7 @@ void JudgePoll(RunState& state, const Call& call) {
   if (pending.stale_events > 0)
     return call.Records(id::undocumented_fd_get_deleted_tracker, "ready");
   call.DepartsWith(id::cmap_fd_get_poll, "ready without a callback pending",
-                   "no callback is pending, so cmap_dispatch would block");
+                   "poll reports the descriptor as readable, but cmap_dispatch would block");
 }
 
 void JudgeBlockedPoll(RunState& state, const Call& call) {

@@ -100,8 +100,9 @@ std::string DisturbanceSentences(const Trial& trial) {
   }
   for (const Switch& to : trial.switches) {
     text += "  Thread " + std::to_string(to.task) +
-            (to.at == Switch::kAtCreation ? " runs before its pthread_create returns"
-                                          : " is scheduled before call " + std::to_string(to.at)) +
+            (to.at == Switch::kAtCreation
+                 ? " runs before the pthread_create call that starts it returns"
+                 : " is scheduled before call " + std::to_string(to.at)) +
             ".\n";
   }
   return text.empty() ? "  Nothing: the finding also occurs without faults.\n" : text;

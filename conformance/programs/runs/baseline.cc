@@ -515,7 +515,7 @@ class BaselineMaker {
         FindResponses(baseline.plan, baseline.run, runner_, baseline.ignored_in_responses);
     if (!StoreResult(std::move(responses), baseline.responses)) return false;
     if (baseline.run.listens && baseline.signal_ns >= 0 && baseline.responses.empty()) {
-      baseline.told.push_back("the server's responses are not judged: " + AdviceForServers());
+      baseline.told.push_back("cannot check the server: " + AdviceForServers());
     } else if (baseline.change_ns >= 0 && baseline.responses.empty()) {
       baseline.told.emplace_back(
           "cannot check whether the program keeps reacting to changes, because it has no visible "

@@ -151,9 +151,10 @@ std::string TracebackIn(const ProgramOutcome& run) {
 }
 
 std::string AdviceForServers() {
-  return "it waits for requests on a socket, but gets none. Sweep a script that starts and queries "
-         "it, such as sh -c 'PROGRAM & trap \"kill $!\" EXIT; sleep 1; curl -fsS "
-         "localhost:PORT/metrics'; see \"Servers\" in docs/guides/programs.md";
+  return "it waits for requests on a socket, but receives none. To test a server, run the sweep on "
+         "a script that starts and queries it (see \"Servers\" in docs/guides/programs.md). For "
+         "example: sh -c 'PROGRAM & trap \"kill $!\" EXIT; sleep 1; curl -fsS "
+         "localhost:PORT/metrics'";
 }
 
 std::string WhyUnused(const ProgramOutcome& run) {

@@ -37,7 +37,7 @@ done
 refused() { plan "$1" && matches 2 "p:$2" replay p; }
 refused 'added_keys:\n- {key: t.a, value: uint8:1}\n- {key: t.a, value: uint8:2}' '4:3: duplicate key "t.a", first defined on line 3'
 refused 'steps:\n- {op: get, key: K\xf6ln}' '3:18: *xf6, which is not valid UTF-8; save the file as UTF-8'
-refused 'steps:\n- {op: get, key: “t.a”}' '3:18: curly quote'
+refused 'steps:\n- {op: get, key: “t.a”}' '3:18: curly quotes'
 refused 'steps:\n- {op: get, key: t.a\xc2\xa0}' '3:18: a no-break space*after this string'
 refused 'seed:\xc2\xa07\nsteps: []' '2:6: a no-break space'
 refused 'steps:\n\t- {op: initialize}' '3:1: tab in the indentation'

@@ -18,7 +18,7 @@ steps:
 in_order '1.000000 b is off: reset by the plan' 'b is powered off, so the step is skipped on this node' '4.000000 b boots' \
   'b quorate: a b' 'b is off: reset locally by sh' 'b boots' 'b is off: powered off locally by perl' \
   '30.000000 * start: b'
-[[ $out != *'| runs'* && $out != *'| lives'* && ${out#*powered off} != *boots* ]] || fail "$last" "$out"
+[[ $out != *'| runs'* && $out != *'| lives'* && ${out#*powered off locally} != *boots* ]] || fail "$last" "$out"
 
 test_case 'the watchdog: one opener, the magic close, and a frozen node'
 
