@@ -125,7 +125,7 @@ write_plan 'added_keys: [{key: nodelist.node.0.nodeid, value: uint32:7}]
 steps: []'
 CMAPSIM_FUZZ_PLAN=$work/plan.yaml fuzz 2 services 10 -- reload
 says 'node 7 is node1'
-says 'needs corosync_cfg_reload_config,'
+says 'do not simulate: corosync_cfg_reload_config;'
 CMAPSIM_FUZZ_PLAN=$work/missing fuzz 2 services 10
 
 test_case "a hand-written target may exit and use GLib's default context"

@@ -36,7 +36,7 @@ cp crash corpus
 CMAPSIM_FUZZ_FILES='some files' ends 2 ./program crash -- two-defects
 says 'crash was found with a plan in CMAPSIM_FUZZ_PLAN, but'
 CMAPSIM_FUZZ_PLAN=plan.yaml ends 2 ./program -runs=0 corpus
-says "with files in CMAPSIM_FUZZ_FILES, and program arguments after --, which"
+says "with files in CMAPSIM_FUZZ_FILES, and program arguments after --, but"
 ends 2 ./program -jobs=1 -runs=0 corpus
 ends 2 ./target crash
 says 'and build with cmapsim-cc'

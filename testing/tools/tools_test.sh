@@ -169,7 +169,7 @@ is_not_supported() { # ENTRY TOOL FLAG...
       prints 'coverage is not supported' ;;
     *)
       "try_$1" refused
-      prints 'is not supported' ;;
+      prints 'not supported' ;;
   esac
 }
 
