@@ -122,16 +122,16 @@ call 0 replay --expect=finished "$library" "$work/plan.yaml"
 [[ $err == 'cmapsim: warning: sched_getcpu of '* && $err != *$'\n'* ]] || fail "$last" "$err"
 plant 'close(dup(1))'
 call 0 replay --expect=finished "$library" "$work/plan.yaml"
-says 'lacks: dup (dup, called by adjusted at planted.c:'
+says 'does not support: dup (dup, called by adjusted at planted.c:'
 
 test_case 'a check that is interrupted explains its failure'
 plant 'assert(step > 0)'
 mkfifo "$work/said"
 env --default-signal=INT "$cmapsim" "${check[@]}" --cases=1000000 --clause='cmap_dec.*' >"$work/out" 2>"$work/said" &
-{ grep -m 1 -q '^finding' && kill -INT $! && cat >/dev/null; } <"$work/said"
+{ grep -m 1 -q '^finding' && kill -INT $! && cat >"$work/err"; } <"$work/said"
 wait $!
 (($? == 130)) || fail 'the check did not end by Ctrl-C'
-grep -q '> - {op: dec, ' "$work/out" || fail 'the failure has no steps' "$(<"$work/out")"
+grep -q '> - {op: dec, ' "$work/err" || fail 'the failure has no steps' "$(<"$work/err")"
 
 test_case 'a timeout that a library loses below all functions is not a cause for each function'
 build <<'END'
@@ -143,7 +143,7 @@ ssize_t qb_ipcc_sendv_recv(qb_ipcc_connection_t *c, const struct iovec *parts, u
   return got == -ETIMEDOUT ? (memset(reply, 0, size), 0) : got;
 }
 END
-call 1 "${check[@]}" --cases=300 --shrink-seconds=0 --clause='*.returns' --json="$work/result.json"
+call 1 "${check[@]}" --cases=300 --clause='*.returns' --json="$work/result.json"
 [[ $(causes) == *delay* && $(causes) != *'|'*'|'* ]] || fail "$last" 'expected the delay as the cause' "$(causes)"
 
 test_case 'right libraries: one with a thread, and one with a thread-local variable'

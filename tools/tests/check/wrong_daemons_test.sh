@@ -119,8 +119,8 @@ steps:
   - {op: set, key: test.a, value: uint8:2}
 PLAN
 call 0 replay --service=corosync --expect=stall "$work/blocked.yaml"
-call 1 shrink --seconds=1 --service=corosync "$work/blocked.yaml"
-says 'known departure: '
+call 0 shrink --seconds=1 --service=corosync "$work/blocked.yaml"
+says 'has no finding'
 
 test_case 'libqb closes descriptor 0 after each failed socket, and no connection may have that number'
 cat >"$work/sockets.yaml" <<'PLAN'

@@ -81,11 +81,11 @@ first=(--shard=1/99 --strict --json="$work/new.json")
 table 1 '' "${first[@]}" --junit="$work/strict.xml"
 says_last 'no finding in 1 failure; down: 1 (a dies)'
 grep -q 'name="a dies"' "$work/strict.xml" || fail "$last" 'JUnit lacks the row'
-# A row without a finding loses the page of an earlier run.
+# The row had no finding, and so no page. A file with that name is the user's.
 page=$(jq -r '.[0].rows[1].plan | sub("yaml$"; "html")' "$work/new.json")
-echo old >"$page"
+echo mine >"$page"
 table 1 '' "${first[@]}"
-[[ ! -e $page ]] || fail "$last" 'an old page stays'
+[[ $(<"$page") == mine ]] || fail "$last" "the user's file was changed"
 table 0 'allow: "? dies"' "${first[@]}"
 has_row 'a dies +no quorum +lasts +down, allowed'
 table 2 'allow: a dyes' "${first[@]}"
