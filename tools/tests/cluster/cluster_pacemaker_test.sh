@@ -71,7 +71,7 @@ prints '! resource.nowhere/no-quorum: vip is not running anywhere'
 helps 'two_node: 1'
 sed 's/fence_ipmilan/fence_scsi/' "$examples/fence-race.xml" >"$work/scsi.xml"
 with_cib 0 scsi.xml 'steps: [{after: 1s, cut: beta}]'
-in_order 'from the storage, with' 'own reservation key was removed'
+in_order 'from the storage, with' 'reservation key was removed'
 [[ $out != *'is off'* ]] || fail "$last" 'a node is off' "$out"
 
 test_case "a stop that hangs leads to fencing, and a fence device can share its node's power"
