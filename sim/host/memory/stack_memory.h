@@ -34,7 +34,9 @@ inline namespace host {
 
 // Stacks lie where nothing else is mapped, at fixed distances. So a library that returns data from
 // its stack returns the same addresses in every process. The first stack is that of the first task.
-inline constexpr uintptr_t kStacks = uintptr_t{0x5000} << 32;
+// A library can load ASan later, which maps its heap over whatever is at 0x5000 << 32 or, in older
+// versions, at 0x6000 << 32.
+inline constexpr uintptr_t kStacks = uintptr_t{0x4000} << 32;
 inline constexpr uintptr_t kStackStep = uintptr_t{1} << 30;
 
 class StackMemory {
