@@ -16,7 +16,7 @@ inline namespace cluster {
 namespace {
 
 std::string AdviceWhetherToAct(const FailureRow& row, const PlannedRow& planned) {
-  const std::string own(planned.advice);
+  std::string own(planned.advice);
   if (!row.warns()) return row.severity == Severity::kFinding && row.remedies.empty() ? own : "";
   if (row.is_allowed) return "no action needed: the plan allows this result";
   if (!row.remedies.empty())
