@@ -89,7 +89,7 @@ class RunJudging {
 
   static std::string FunctionOf(const Step* step) {
     if (step == nullptr) return "between calls";
-    std::string name = (IsLibraryCall(step->op) ? "cmap_" : "") + std::string(OpName(step->op));
+    std::string name = NameOfCall(step->op);
     if (step->op == Op::kDispatch) name += " " + DispatchModeName(step->mode);
     return name;
   }

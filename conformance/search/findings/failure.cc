@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <span>
 
+#include "conformance/judge/function_clauses.h"
 #include "conformance/judge/history.h"
 #include "conformance/judge/observation_text.h"
 #include "conformance/spec/clause.h"
@@ -77,7 +78,7 @@ std::string HeadlineOf(const History& history, const Operation* call, const Obse
     return "the trace differs from the recorded trace of corosync";
   if (call == nullptr) return "the outcome of the whole plan is " + seen.outcome;
   const Step& step = *call->step;
-  std::string text = IsLibraryCall(step.op) ? FunctionOf(step.op) : std::string(OpName(step.op));
+  std::string text = NameOfCall(step.op);
   if (step.op == Op::kDispatch) text += "(" + DispatchModeName(step.mode) + ")";
   if (FailsToReturn(history, *call, seen)) {
     return text + (history.ending == EndingKind::kCrash
