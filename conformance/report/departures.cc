@@ -90,30 +90,36 @@ std::string LinksToPlans(const auto& entries) {
   return fmt::format("({})", fmt::join(links, ", "));
 }
 
+// Describes situations that differ only in their parameters.
+std::string DescribeAlikeSituations(const Alike& entries) {
+  const Situation& situation = entries[0]->situation;
+  const Words names =
+      DistinctTexts(entries, [](const Expectation& e) { return e.situation.parameter(); });
+  if (!names.empty()) {
+    if (situation.id() == SituationId::kFunction) return "the function is " + Alternatives(names);
+    if (situation.id() == SituationId::kMode) return "the dispatch mode is " + Alternatives(names);
+    if (const std::string_view sentence = situation.row().sentence; !sentence.empty())
+      return fmt::format("{} ({})", sentence, fmt::join(names, ", "));
+  }
+  std::string text = situation.Sentence();
+  if (situation.id() != SituationId::kPlan) return text;
+  // A plan's description is a comment in its file, and a complete sentence.
+  if (text.ends_with('.')) text.pop_back();
+  return Uncapitalized(text);
+}
+
 // Names each situation once, with its parameters: "the handle has been finalized (cmap_set,
 // cmap_get), or the dispatch mode is ONE or ALL". Empty: there is only the usual situation.
-std::string SituationsInWords(const Alike& entries) {
-  constexpr char kFunctionIs[] = "the function is";
-  constexpr char kModeIs[] = "the dispatch mode is";
-  InOrder<std::string, Words> parameters;
-  for (const Expectation* e : entries) {
-    const Situation& situation = e->situation;
-    if (situation.IsUsual()) continue;
-    const std::string words(situation.id() == SituationId::kFunction ? kFunctionIs
-                            : situation.id() == SituationId::kMode   ? kModeIs
-                                                                     : situation.row().sentence);
-    const bool is_listed = !words.empty() && !situation.parameter().empty();
-    Words& names = parameters[is_listed ? words : situation.Sentence()];
-    if (is_listed) AddIfNew(situation.parameter(), names);
-  }
+std::string SituationsInWords(Alike entries) {
+  std::erase_if(entries, [](const Expectation* e) { return e->situation.IsUsual(); });
+  const auto key_of = [](const Expectation& e) {
+    const SituationId id = e.situation.id();
+    const bool has_own_sentence = id == SituationId::kPlan || id == SituationId::kDispatchCell;
+    return has_own_sentence ? e.situation.Sentence() : std::string(e.situation.row().id);
+  };
   std::string text;
-  for (const auto& [words, names] : parameters) {
-    AddListed(text, Uncapitalized(words), ", or ");
-    if (text.ends_with('.')) text.pop_back();  // a plan's sentence has a full stop
-    if (names.empty()) continue;
-    text += words == kFunctionIs || words == kModeIs ? " " + Alternatives(names)
-                                                     : fmt::format(" ({})", fmt::join(names, ", "));
-  }
+  for (const auto& [key, alike] : GroupedBy(entries, key_of))
+    AddListed(text, DescribeAlikeSituations(alike), ", or ");
   return text;
 }
 
