@@ -35,6 +35,8 @@ stand_in_for_github() {
     git config --file "$home/.gitconfig" "url.$home/corosync.insteadOf" https://github.com/corosync/corosync
 }
 stand_in_for_github || exit 2
+# By default Bazel builds in TEST_TMPDIR, and each part below has its own.
+echo "startup --output_user_root=$home/.cache/bazel" >"$home/.bazelrc"
 in_root sh -ec 'useradd --home-dir "$0" new; chown -R new: "$0"
   echo "new ALL=NOPASSWD: ALL" >/etc/sudoers.d/new' "$home" || exit 2
 
