@@ -56,6 +56,11 @@ std::string DigestsOf(std::string_view text) {
   return digests;
 }
 
+void ReplaceEach(std::string_view from, std::string_view to, std::string& text) {
+  for (size_t at = text.find(from); at != text.npos; at = text.find(from, at + to.size()))
+    text.replace(at, from.size(), to);
+}
+
 WrittenCase RecordedCase(const WrittenPlan& plan) {
   return {.clause = id::undocumented_recorded_runs,
           .property = "recorded/" + plan.stem(),
@@ -72,10 +77,9 @@ std::string RecordingOf(std::string_view trace) {
   std::string text = ApiTraceWithoutTime(trace);
   // Leave out the data of unset values. The clause cmap_track_add.callback.unset_fields judges that
   // data, and a library can conform to it without doing the same as corosync.
-  constexpr std::string_view kData = "unset!data";
-  for (size_t at = text.find(kData); at != text.npos; at = text.find(kData, at)) {
-    text.erase(at + kData.find('!'), kData.size() - kData.find('!'));
-  }
+  ReplaceEach("unset!data", "unset", text);
+  // A client cannot observe whether the library makes a call itself or through libqb.
+  ReplaceEach(" caller=libcmap", "", text);
   return text.size() > kLongestRecording ? DigestsOf(text) : text;
 }
 

@@ -82,6 +82,14 @@ TEST(RecordedRunTest, ShowsTheFirstLineThatDiffers) {
   EXPECT_FALSE(CompareTexts(recording, "0 < 0 NOT_OFFERED\n").seen) << "a library that lacks it";
 }
 
+TEST(RecordedRunTest, IgnoresWhetherTheLibraryUsesLibqb) {
+  const std::string recording = RecordingOf("0 * 0 host.send.short nth=1\n");
+  EXPECT_FALSE(
+      CompareTexts(recording, "0 * 0 host.send.short nth=1 caller=libcmap\n").unlike_corosync);
+  EXPECT_TRUE(
+      CompareTexts(recording, "0 * 0 host.send.short nth=2 caller=libcmap\n").unlike_corosync);
+}
+
 INSTANTIATE_TEST_SUITE_P(Transports, RecordedRunsTest, BothTransports(), NameOfTransport);
 
 }  // namespace
