@@ -324,7 +324,8 @@ CorosyncStart NodeSteps::StartOfCorosync(int log) const {
           .libraries = scenario_.libraries[build],
           .log = log,
           .coverage_library = scenario_.coverage_library,
-          .coverage_directory = scenario_.coverage_directory};
+          .coverage_directory = scenario_.coverage_directory,
+          .limits_memory = true};
 }
 
 void NodeSteps::StartProbe() {

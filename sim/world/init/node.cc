@@ -18,6 +18,7 @@
 #include "sim/core/process/process.h"
 #include "sim/world/corosync/build_environment.h"
 #include "sim/world/corosync/configuration.h"
+#include "sim/world/init/memory_limit.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/init/simulated_nodes.h"
 #include "sim/world/init/virtual_time.h"
@@ -49,6 +50,7 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
   dup2(start.log, STDOUT_FILENO);
   dup2(start.log, STDERR_FILENO);
   close_range(3, ~0U, 0);
+  if (start.limits_memory) ApplyMemoryLimit();
   ExecuteDaemon(start.daemon, kConfigurationPath, Pointers(VariablesOfDaemon(start)).data());
   std::fprintf(stderr, "%s: %s\n", start.daemon.c_str(), std::strerror(errno));
   _exit(127);

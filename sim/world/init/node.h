@@ -41,6 +41,7 @@ struct CorosyncStart {
   // Both are empty unless the daemon is built with --coverage (sim/world/init/coverage).
   std::string coverage_library = {};
   std::string coverage_directory = {};
+  bool limits_memory = false;  // whether the world's memory limit applies to the daemon
 };
 
 class Node {

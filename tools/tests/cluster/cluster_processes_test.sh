@@ -69,4 +69,14 @@ once=$out
 call 0 cluster "$work/plan.yaml"
 [[ $out == "$once" ]] || fail "$last" 'expected the same sizes again' "$once" "$out"
 
+test_case "a daemon's memory is limited, but a sanitizer's shadow memory is not"
+gcc -fsanitize=address -o "$work/sanitized" -x c - <<<'int main(void) { return 0; }' || fail gcc
+cat >"$work/greedy" <<END
+#!/bin/bash
+allocate() { dd if=/dev/null of=/dev/null bs="\$1"; }
+allocate 1G && ! allocate 3G && $work/sanitized && exec -a corosync $(command -v corosync) "\$@"
+END
+chmod +x "$work/greedy"
+pair 0 'steps: [{run: dd if=/dev/null of=/dev/null bs=3G, status: 0}]' --corosync="$work/greedy"
+
 finish
