@@ -95,7 +95,7 @@ open:
   idle_ring.constants.constant.a0527577: The mean time of the token is taken over one token more.
   store.ForEach.deletion.1425d9b6: A list of the first keys lacks those that were changed.
   store.ForEach.condition.d29d96c7: A list of the first keys lacks those that were changed.
-  service.ForEachKey.deletion.232815d9: Listing the keys of the service gives none.
+  service.ForEachKey.deletion.232815d9: Listing the keys of the service returns no keys.
   store.Reset.deletion.8fb0b418: A change to the first keys is lost.
   store.Reset.deletion.3e074dc2: A first key that the plan removes stays.
   store.Reset.operator.09fe589c: A first key that the plan removes stays.
@@ -106,8 +106,8 @@ open:
   map.Reset.deletion.f1f73281: The places of iterators stay in use after a restart.
   stats_map.Restart.deletion.eade9c1f: The trackers of statistics leave entries behind at a restart.
   stats_map.Restart.constant.460b3567: The statistics of connections are made before a client asks for them.
-  # These violate an invariant of the service, so the check ends with an internal error and status 2.
+  # These violate an invariant of the service, so the check reports an internal error (status 2).
   key_tree.Release.operator.f5bd98e0: A node is released although it has a tracker.
-  rules.AdjustInteger.constant.a44ae106: An integer of 64 bits cannot be incremented.
+  rules.AdjustInteger.constant.a44ae106: A 64-bit integer cannot be incremented.
   stats_map.Adjust.condition.0b77498b: A statistic that is not an integer is incremented.
   stats_map.Adjust.operator.1c917ea7: A statistic that is not an integer is incremented.

@@ -71,7 +71,7 @@ def latest(path: pathlib.Path, daemons: Sequence[Daemon | Mutant]) -> dict[str, 
 def recorded(daemons: Sequence[Daemon | Mutant], results: dict[str, Result]) -> str:
     commits = sorted({results[one.name].commit for one in daemons if one.name in results})
     return (f'These figures were measured at {"commits" if len(commits) > 1 else "commit"} '
-            f'{", ".join(commits)}.')
+            f'{" and ".join(commits)}.')
 
 
 def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
