@@ -20,7 +20,7 @@ struct RunBounds {
   Nanos real_limit_ns = 0;    // 0: none
   uint64_t output_limit = 0;  // bytes; 0: none
   uint64_t idle_limit = 0;    // calls without a wait and without data; 0: none
-  uint64_t memory_limit = 0;  // bytes, for each process of the program; 0: none
+  uint64_t memory_limit = 0;  // bytes per process of the program, or per cluster daemon; 0: none
 };
 
 // A few seconds of real time.

@@ -54,16 +54,16 @@ constexpr RunBounds kClusterBounds = {.call_limit = kDefaultCallLimit,
                                       .real_limit_ns = kDefaultRealLimit,
                                       .output_limit = kDefaultOutputLimit};
 
-constexpr uint64_t kMemoryOfDaemon = uint64_t{2} << 30;
+constexpr uint64_t kDaemonMemoryLimit = uint64_t{2} << 30;
 
 // The cost of a run grows about as the cube of its nodes.
 RunBounds BoundsFor(const ClusterPlan& plan, const Builds& builds) {
   RunBounds bounds = kClusterBounds;
   if (plan.size() > 24) bounds.real_limit_ns = kHour;
   if (builds.real_time) bounds.real_limit_ns = 0;
-  // A faulty daemon can use all the machine's memory before it reaches a limit on time. Real nodes
-  // get no limit, because only the simulated kernel lifts it for a sanitizer's shadow memory.
-  if (!builds.real_time) bounds.memory_limit = kMemoryOfDaemon;
+  // A faulty daemon can use all the machine's memory before it reaches a time limit. --real-time
+  // has no memory limit, because only the simulated kernel can lift it for a sanitizer.
+  if (!builds.real_time) bounds.memory_limit = kDaemonMemoryLimit;
   return bounds;
 }
 

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <signal.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -18,7 +19,6 @@
 #include "sim/core/process/process.h"
 #include "sim/world/corosync/build_environment.h"
 #include "sim/world/corosync/configuration.h"
-#include "sim/world/init/memory_limit.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/init/simulated_nodes.h"
 #include "sim/world/init/virtual_time.h"
@@ -40,6 +40,22 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
   return variables;
 }
 
+// Keeps the hard limit, so that LiftMemoryLimitForSanitizer can raise the soft one again.
+void LowerSoftLimit(int resource, rlim_t most) {
+  rlimit limit = {};
+  getrlimit(resource, &limit);
+  limit.rlim_cur = std::min(limit.rlim_cur, most);
+  setrlimit(resource, &limit);
+}
+
+void LimitMemory() {
+  if (TheConfig().memory_limit == 0) return;
+  LowerSoftLimit(RLIMIT_DATA, TheConfig().memory_limit);
+  // Thread stacks count as data, and the stack limit is their default size.
+  constexpr rlim_t kDefaultStackLimit = rlim_t{8} << 20;
+  LowerSoftLimit(RLIMIT_STACK, kDefaultStackLimit);
+}
+
 [[noreturn]] void BecomeDaemon(const CorosyncStart& start) {
   sigset_t none;
   sigemptyset(&none);
@@ -50,7 +66,7 @@ std::vector<std::string> VariablesOfDaemon(const CorosyncStart& start) {
   dup2(start.log, STDOUT_FILENO);
   dup2(start.log, STDERR_FILENO);
   close_range(3, ~0U, 0);
-  if (start.limits_memory) ApplyMemoryLimit();
+  if (start.limits_memory) LimitMemory();
   ExecuteDaemon(start.daemon, kConfigurationPath, Pointers(VariablesOfDaemon(start)).data());
   std::fprintf(stderr, "%s: %s\n", start.daemon.c_str(), std::strerror(errno));
   _exit(127);

@@ -79,4 +79,16 @@ END
 chmod +x "$work/greedy"
 pair 0 'steps: [{run: dd if=/dev/null of=/dev/null bs=3G, status: 0}]' --corosync="$work/greedy"
 
+test_case "large thread stacks do not use up a daemon's memory"
+stack=$(ulimit -Ss)
+ulimit -Ss 2097152
+pair 0 'steps: [{after: 1s, kill: b}]'
+ulimit -Ss "$stack"
+
+test_case "a lower limit of the user's still applies to the daemon"
+data=$(ulimit -Sd)
+ulimit -Sd 1500000
+pair 0 'steps: [{run: "prlimit --data --pid $(cat /run/corosync.pid)", on: a, prints: "1536000000"}]'
+ulimit -Sd "$data"
+
 finish

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -19,7 +20,6 @@
 #include "sim/core/process/process.h"
 #include "sim/service/server/planned_service.h"
 #include "sim/world/corosync/build_environment.h"
-#include "sim/world/init/memory_limit.h"
 #include "sim/world/init/program/corosync_service.h"
 #include "sim/world/init/program/program_processes.h"
 #include "sim/world/init/program/service_plan.h"
@@ -102,7 +102,12 @@ pid_t StartService(const Pipe& input) {
   // A group of its own: signals to the program's group do not reach the service.
   setpgid(0, 0);
   RunningThread().of_program = true;
-  ApplyMemoryLimit();
+  if (const uint64_t most = TheConfig().memory_limit; most != 0) {
+    rlimit limit = {};  // the hard limit stays, for LiftMemoryLimitForSanitizer
+    getrlimit(RLIMIT_DATA, &limit);
+    limit.rlim_cur = most;
+    setrlimit(RLIMIT_DATA, &limit);
+  }
   const bool has_overlay = std::ranges::count(TheConfig().mounts, Mount::kLayer, &Mount::kind) > 0;
   if (!has_overlay) umask(callers_umask);
   if (input[0] >= 0) dup2(input[0], STDIN_FILENO);

@@ -104,7 +104,7 @@ struct WorldConfig {
   uint64_t call_limit;  // calls without a wait
   uint64_t idle_limit;  // calls without a wait and without data
   Nanos processor_limit;
-  uint64_t memory_limit;  // bytes of data for each process of the program
+  uint64_t memory_limit;  // RunBounds::memory_limit
   uint64_t output_limit;  // bytes
 };
 
