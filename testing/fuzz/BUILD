@@ -46,6 +46,7 @@ cc_interposing_library(
         "//sim/preload:own_file",
         "//sim/stacks",
         "//sim/world/nesting",
+        "//sim/world/sandbox",
     ],
 )
 

@@ -35,6 +35,14 @@ done <<'END'
 ./loads libcmap.so.4 not through dlsym
 END
 
+test_case "the guard covers each of corosync's services"
+cmapsim-cc -o connects "$from/connects.c" -lcpg -lquorum -lvotequorum -lcfg || exit 1
+for service in cpg quorum votequorum cfg; do
+  # This is not a world, but a sandbox that would stop the connection if the guard did not.
+  run 2 --env=CMAPSIM_TESTS=1 -- env -u LD_PRELOAD ./connects "$service"
+  says "tried to connect to this machine's real corosync"
+done
+
 test_case 'what the message advises makes a fuzzer'
 cmapsim-cc -DLOADS -o advised "$from/indirect.c" -Wl,--no-as-needed ./libplugin.so || exit 1
 fuzz 0 advised 100 -- ./libplugin.so

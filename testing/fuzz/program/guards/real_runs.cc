@@ -2,12 +2,13 @@
 
 #include <sys/un.h>
 
+#include <optional>
 #include <string>
 #include <utility>
 
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/service/client_ends.h"
 #include "sim/world/nesting/nesting.h"
+#include "sim/world/sandbox/cluster_names.h"
 #include "testing/fuzz/loaded_file.h"
 #include "testing/fuzz/refusal.h"
 
@@ -46,21 +47,25 @@ std::string WhyNoFuzzer() {
 }
 
 // libqb uses an abstract name, or a file in /run if /etc/libqb/force-filesystem-sockets exists.
-bool IsAddressOfCmap(const sockaddr* address, socklen_t size) {
+std::optional<std::string> ServiceAt(const sockaddr* address, socklen_t size) {
   constexpr size_t kPathAt = offsetof(sockaddr_un, sun_path);
-  if (address == nullptr || size <= kPathAt || address->sa_family != AF_UNIX) return false;
+  if (address == nullptr || size <= kPathAt || address->sa_family != AF_UNIX) return std::nullopt;
   std::string_view name(reinterpret_cast<const sockaddr_un*>(address)->sun_path, size - kPathAt);
   name = name.substr(0, name.find('\0', 1));
-  return name.starts_with('\0') ? name.substr(1) == kServiceName
-                                : name.ends_with("/run/" + std::string(kServiceName));
+  for (const std::string_view service : CorosyncServices()) {
+    if (name.starts_with('\0') ? name.substr(1) == service
+                               : name.ends_with("/run/" + std::string(service)))
+      return std::string(service);
+  }
+  return std::nullopt;
 }
 
-int ConnectUnlessToCmap(int fd, const sockaddr* address, socklen_t size) {
-  if (!IsAddressOfCmap(address, size)) return g_connect(fd, address, size);
+int ConnectUnlessToCorosync(int fd, const sockaddr* address, socklen_t size) {
+  const auto service = ServiceAt(address, size);
+  if (!service) return g_connect(fd, address, size);
   if (!g_guards_fuzzer) RefuseNonFuzzer("tried to connect to this machine's real corosync");
-  RefuseWithStackTrace(
-      "the program tried to connect to this machine's real corosync; call cmap_initialize inside "
-      "`run` or `main`, not in a constructor");
+  RefuseWithStackTrace("the program tried to connect to this machine's real corosync; connect to " +
+                       *service + " inside `run` or `main`, not in a constructor");
 }
 
 }  // namespace
@@ -77,7 +82,7 @@ void GuardRealService(bool is_fuzzer) {
   // Put the guard into the table of real calls. Every connect(2), even in a module that is loaded
   // later, resolves to this library and goes through that table.
   auto* const calls = new RealLibcCalls(Real());
-  g_connect = std::exchange(calls->connect, &ConnectUnlessToCmap);
+  g_connect = std::exchange(calls->connect, &ConnectUnlessToCorosync);
   g_real_calls<RealLibcCalls> = calls;
 }
 
