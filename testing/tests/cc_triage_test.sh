@@ -116,7 +116,7 @@ WAY=reads-none fuzz 2 target -1
 says $'cmapsim: of 10000 inputs...'
 says "the client read none of the keys in \`keys\`"
 
-test_case 'objects without instrumentation count, but not data, assembly or archives'
+test_case 'objects without instrumentation count, but not data, assembly or other archives'
 gcc -fPIC -c -o 'plain code.o' -x c - <<<'int plain(void) { return 0; }' || exit 1
 gcc -c -o data.o -x c - <<<'int data = 1;' || exit 1
 gcc -c -o assembly.o -x assembler - <<<'.globl f; f: ret; .section .note.GNU-stack, ""' || exit 1
@@ -133,6 +133,16 @@ for objects in joined.o 'triage.o -Wl,--no-as-needed ./libpart.so'; do
   fuzz 2 partial 100
   says 'the code in plain code.o is not instrumented'
 done
+
+test_case 'a member of an archive counts if it is linked, calls corosync and has no instrumentation'
+echo 'int cmap_finalize(long); int closes(void) { return cmap_finalize(0); }' >closes.c
+mkdir 'old libs' && gcc -c closes.c && ar rcs 'old libs/libcloses.a' closes.o || exit 1
+cmapsim-cc -c -o rebuilt.o closes.c && ar rcs librebuilt.a rebuilt.o || exit 1
+cmapsim-cc -o partial triage.o -Wl,-u,closes -L 'old libs' -lcloses -lcmap || exit 1
+fuzz 2 partial 100
+says 'the code in old libs/libcloses.a(closes.o) is not instrumented'
+cmapsim-cc -o whole triage.o -Wl,-u,closes librebuilt.a 'old libs/libcloses.a' -lcmap || exit 1
+fuzz 0 whole 100
 
 test_case 'a crash inside malloc ends the search, and the input is saved'
 ends 77 wait "$corrupting"
