@@ -1,5 +1,7 @@
 // The library that a world preloads into its programs. It wraps main: from there on their calls are
 // counted (world_program.h). Calls that their libraries made while they were loaded were not.
+#include <string>
+
 #include "sim/injection/c_library.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/call_stack.h"
@@ -40,5 +42,13 @@ extern "C" int __libc_start_main(int (*main)(int, char**, char**), int argc, cha
 
 // testing/client.c calls this, and released test programs rely on its name.
 extern "C" void cmapsim_end_world_for_tests() {
-  cmapsim::EndWorldWithError(CMAPSIM_TESTS_IN_WORLD);
+  using namespace cmapsim;  // NOLINT(google-build-using-namespace)
+  SetClient(Caller::kHarness);
+  const std::string changed(TheFiles().changed_by_program.view());
+  if (changed.empty()) return EndWorldWithError(CMAPSIM_TESTS_IN_WORLD);
+  const std::string message =
+      "a wrapper started a cmapsim test program after changing " + changed +
+      ", so it cannot be restarted outside the simulation; use `cmapsim run "
+      "--env=CMAPSIM_TESTS=1 -- WRAPPER`, or start the wrapper without `cmapsim run`";
+  EndWorldWithError(message.c_str());
 }

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <map>
 
@@ -13,6 +14,7 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
+#include "sim/core/text.h"
 #include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {
@@ -86,6 +88,16 @@ ErrorOr<int> RunWrapper(TestProgram wrapper, Isolation& isolation) {
 }
 
 }  // namespace
+
+bool IsLibtoolScriptOfTests(const std::string& path) {
+  // The third line is "# NAME - temporary wrapper script for .libs/NAME".
+  constexpr std::string_view kMark = " - temporary wrapper script for ";
+  const std::string head = FirstBytesOf(path, 1024);
+  const size_t at = head.find(kMark);
+  if (!head.starts_with("#!") || at == head.npos) return false;
+  std::string_view rest = std::string_view(head).substr(at + kMark.size());
+  return KindOf(std::filesystem::path(path).replace_filename(TakeTo(rest, "\n"))).has_tests;
+}
 
 ErrorOr<std::string> FindTestHost() {
   const char* const file = std::getenv(kWrapperFile);

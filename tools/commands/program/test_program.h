@@ -30,6 +30,10 @@ struct TestProgram {
   bool is_wrapper = false;
 };
 
+// Whether the file is the script by which libtool starts an uninstalled test program. Such a script
+// may link the program again, so it must not be started in a world first.
+[[nodiscard]] bool IsLibtoolScriptOfTests(const std::string& path);
+
 // Returns the library that gives tests their worlds.
 [[nodiscard]] ErrorOr<std::string> FindTestHost();
 

@@ -111,6 +111,7 @@ bool SetsTimes(const Call& call) {
 long PassAndUpdateTimes(const Call& call, const char* name = nullptr) {
   const long result = call.Pass();
   if (result != 0 || call.files[0].is_ring) return result;
+  NoteChangeOfMachine(call.files[0]);
   const int first = FirstName(call.number);
   struct stat status = {};
   Syscall(SYS_newfstatat, name == nullptr ? call.Int(0) : call.DirectoryOf(first),

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/world/kernel/clock.h"
+#include "sim/world/kernel/files/reactions.h"
 #include "sim/world/kernel/nodes/command_events.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/syscall.h"
@@ -100,6 +101,7 @@ void NoteEntryChange(const FileEntry& entry, FileEvent event) {
   if (entry.mount == nullptr || path.starts_with(kRingPrefix) || path.starts_with(kSpareDirectory))
     return;
   RecordChangeOfFile(path);
+  NoteChangeOfMachine(entry);
   const bool belongs_to_world = entry.is_layered() || entry.mount->is_own();
   Path name(belongs_to_world ? RootOf(*entry.mount, Me().node).view() : "");
   name << path;

@@ -73,6 +73,7 @@ void FinishOpening(FileEntry& entry, int flags, long fd) {
     NoteEntryChange(entry, FileEvent::kCreated);
   if (fd < 0 || !Writes(flags)) return;
   RecordChangeOfFile(entry.path.view());
+  if ((flags & O_TMPFILE) != O_TMPFILE) NoteChangeOfMachine(entry);
   WatchRequestsIn(entry.path.view());
   if ((flags & O_DSYNC) != 0) NoteAlwaysSynced(fd);
   if ((flags & O_TMPFILE) == O_TMPFILE) NoteFileEvent(StatusOfDescriptor(fd), FileEvent::kCreated);

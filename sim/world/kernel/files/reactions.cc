@@ -133,6 +133,13 @@ long AnswerForSystemLog(const Call& call, long result) {
   return NoteMessage(PartsOfMessage(call, single));
 }
 
+void NoteChangeOfMachine(const FileEntry& entry) {
+  auto& first = TheFiles().changed_by_program;
+  const bool is_real = entry.mount != nullptr && entry.mount->kind == Mount::kMachine;
+  if (is_real && first.empty() && Me().of_program && !entry.path.view().starts_with("/dev/"))
+    first = entry.path.view();
+}
+
 void NoteWriting(const FileEntry& entry, bool replaces) {
   ProgramState& state = TheProgram();
   if (!state.takes_notes || !Me().of_program || entry.mount == nullptr) return;

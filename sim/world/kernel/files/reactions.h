@@ -24,5 +24,8 @@ void NoteWriting(const FileEntry& entry, bool replaces);
 // listens there. Returns the result that the program gets.
 [[nodiscard]] long AnswerForSystemLog(const Call& call, long result);
 
+// Remembers that the program has changed this entry, if it is one of the machine's files.
+void NoteChangeOfMachine(const FileEntry& entry);
+
 }  // namespace kernel
 }  // namespace cmapsim

@@ -156,9 +156,10 @@ struct SharedChannel {
 
 // What the kernel tracks of files: inherited ones, bound sockets, copies in layers, and pipes.
 struct FileState {
-  std::array<uint64_t, 3> outside;  // inodes of the descriptors that the world was started with
-  uint64_t written;                 // bytes written, other than to sockets
-  bool changed_layer;               // a layer has more than directories
+  std::array<uint64_t, 3> outside;    // inodes of the descriptors that the world was started with
+  uint64_t written;                   // bytes written, other than to sockets
+  FixedText<256> changed_by_program;  // the first of the machine's files, or empty
+  bool changed_layer;                 // a layer has more than directories
   uint32_t sockets;
   std::array<uint64_t, kRememberedSockets> socket_files;  // inodes of sockets that were bound here
   // The machine's files that a layer has copied (files/copies.h).
