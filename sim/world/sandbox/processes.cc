@@ -194,6 +194,12 @@ void EndOwnChildren() {
   }
 }
 
+void ReserveStandardDescriptors() {
+  for (const int fd : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
+    if (fcntl(fd, F_GETFD) < 0) open("/dev/null", fd == STDIN_FILENO ? O_WRONLY : O_RDONLY);
+  }
+}
+
 void ResetSignals() {
   // Bypass glibc: its sigaction refuses its own two signals, which its posix_spawn leaves ignored.
   constexpr std::array<uint64_t, 4> kDefaultAction = {};

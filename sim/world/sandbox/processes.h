@@ -60,6 +60,10 @@ void EndOwnChildren();
 // The umask of cmapsim's own processes in a sandbox, and of programs that write to an overlay.
 inline constexpr mode_t kWorldUmask = 022;
 
+// Occupies each closed standard descriptor, so that none of cmapsim's own files gets its number.
+// Reading or writing it still fails with EBADF.
+void ReserveStandardDescriptors();
+
 // Gives this process default signal actions and an empty signal mask, whatever it has inherited.
 void ResetSignals();
 // Starts a new session if this process ignores or blocks a signal of terminals, as under nohup.

@@ -16,6 +16,7 @@
 #include "sim/host/process/imports.h"
 #include "sim/host/process/interposers.h"
 #include "sim/world/nesting/nesting.h"
+#include "sim/world/sandbox/processes.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -110,6 +111,7 @@ std::vector<std::string> WithShippedExamples(std::vector<std::string> arguments)
 }
 
 void StartCommand(const char* argv0) {
+  ReserveStandardDescriptors();
   RememberCommand(argv0, kIsSanitized ? nullptr : &CheckInterposedExports);
   AddSystemDirectoriesToPath();
   // If the caller ignores SIGCHLD, Linux discards the exit statuses of this process's children.
