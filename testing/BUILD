@@ -249,6 +249,21 @@ sh_test(
 )
 
 sh_test(
+    name = "limits_test",
+    size = "small",
+    srcs = ["tests/limits_test.sh"],
+    data = [
+        "tests/limited.c",
+        ":library_file",
+        "//testing/include:header_files",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
+        "@system//:corosync_daemon",
+    ],
+    tags = NO_SANITIZER,
+)
+
+sh_test(
     name = "bad_bodies_test",
     size = "small",
     srcs = ["tests/bad_bodies_test.sh"],

@@ -341,6 +341,10 @@ const struct cmapsim_result* cmapsim_run_case(const char* name, void (*body)(voi
                                               void* context) {
   return run_with(g_host->run_case, name, body, context);
 }
+const struct cmapsim_result* cmapsim_run_case_in_world(const char* name,
+                                                       void (*body)(void* context), void* context) {
+  return run_with(g_host->run_case_in_world, name, body, context);
+}
 void cmapsim_inject_now(const char* fault) {
   host_requiring_body(__func__)->inject_now(fault);
 }

@@ -11,6 +11,7 @@
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/target.h"
 #include "sim/core/shell.h"
+#include "sim/world/memory/memory_limit.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -46,7 +47,8 @@ inline namespace targets {
 
 [[nodiscard]] inline std::string ReplayCommand(const TargetInfo& target, const std::string& plan,
                                                const std::string& options = {}) {
-  std::string command = OwnCommand() + " replay" + options + " " + OptionOf(target);
+  std::string command =
+      OwnCommand() + " replay" + options + MemoryLimitWords() + " " + OptionOf(target);
   if (target.service.starts_with(kByCommand)) {
     command += " --service-command=" + ShellWord(target.service.substr(kByCommand.size()));
   } else if (target.live()) {

@@ -27,6 +27,7 @@
 #include "sim/plan/trace/ending.h"
 #include "sim/world/corosync/build_environment.h"
 #include "sim/world/files/writable.h"
+#include "sim/world/memory/memory_limit.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -52,7 +53,9 @@ std::string CallersPath() {
 
 ErrorOr<std::unique_ptr<WorkerProcess>> WorkerProcess::Start(WorkerOptions options) {
   NoteOutOfMemoryKills();
-  std::unique_ptr<WorkerProcess> worker(new WorkerProcess(std::move(options)));
+  const auto memory_limit = MemoryLimit();
+  if (!memory_limit) return Error(memory_limit.error());
+  std::unique_ptr<WorkerProcess> worker(new WorkerProcess(std::move(options), *memory_limit));
   ErrorOr<void> launched = worker->Launch();
   // Try again after SIGKILL, which more likely came from outside than from the library.
   if (!launched && worker->died_of() == SIGKILL) launched = worker->Launch();
@@ -93,6 +96,7 @@ ErrorOr<void> WorkerProcess::Launch() {
   const auto message = Receive();
   if (!message) {
     if (WasInterrupted()) return Error(std::string(kInterrupted));
+    if (!memory_problem_.empty()) return Error(memory_problem_);
     const std::string log = LogTail(5);
     return Error(options_.client + " terminated the process during startup (" + message.error() +
                  ")" + (log.empty() ? "" : "\n" + log));
@@ -206,6 +210,13 @@ std::string WorkerProcess::ReapAndNameEnding() {
   return EndingOfStatus(status);
 }
 
+bool WorkerProcess::UsesTooMuchMemory() {
+  if (!memory_problem_.empty()) return true;
+  const auto excess = memory_guard_.IsDue() ? memory_guard_.Check({pid_}) : std::nullopt;
+  if (excess) memory_problem_ = ExplainMemoryLimit(excess->name, memory_guard_.limit());
+  return excess.has_value();
+}
+
 ErrorOr<void> WorkerProcess::WaitFor(short event) {
   // Allow extra CPU time for reading the plan, which takes a second for a million keys.
   constexpr size_t kReadInAMillisecond = 8192;
@@ -215,6 +226,12 @@ ErrorOr<void> WorkerProcess::WaitFor(short event) {
   HangWatch watch(pid_, bounds);
   int64_t silent_ms = 0;
   for (;;) {
+    // Check before the poll, because a daemon may grow a little in each of many quick cases.
+    if (UsesTooMuchMemory()) {
+      Kill();
+      ReapAndNameEnding();
+      return Error(memory_problem_);
+    }
     struct pollfd entry = {control_fd_, event, 0};
     const int ready = poll(&entry, 1, kWatchSliceMs);
     if (ready > 0) return {};
@@ -298,6 +315,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   if (pid_ > 0 && WasStartedByAnotherThread()) KillAndReap();
   static_cast<void>(AwaitCleanUp());
   if (WasInterrupted()) return Error(std::string(kInterrupted));
+  if (!memory_problem_.empty()) return Error(memory_problem_);
   if (pid_ < 0) {
     if (auto launched = Launch(); !launched) return Error(launched.error());
   }
@@ -318,6 +336,7 @@ ErrorOr<std::string_view> WorkerProcess::Run(const Plan& plan, TraceLevel level,
   const ErrorOr<std::string> message = sent ? Receive() : Error(sent.error());
   if (!message) {
     if (WasInterrupted()) return Error(std::string(kInterrupted));
+    if (!memory_problem_.empty()) return Error(memory_problem_);
     if (message.error() == kOverdue) {
       return Error("the case timed out after " +
                    FormatDuration(options_.silence_ms * kMillisecond) + " of real time");

@@ -24,6 +24,7 @@
 #include "sim/core/machine/memory_file.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/memory/memory_guard.h"
 
 namespace cmapsim {
 inline namespace targets {
@@ -84,6 +85,8 @@ class WorkerProcess {
   [[nodiscard]] bool died() const { return pid_ < 0; }
   // The signal that killed it. 0: none, or this object sent it.
   [[nodiscard]] int died_of() const { return died() ? signal_ : 0; }
+  // Whether this object has killed the worker because of the memory limit.
+  [[nodiscard]] bool exceeded_memory() const { return !memory_problem_.empty(); }
   // As Target::unprepared.
   [[nodiscard]] const std::string& unprepared() const { return unprepared_; }
   // Interposed calls of the last Run.
@@ -103,7 +106,8 @@ class WorkerProcess {
   [[nodiscard]] const std::string& called_imports() const { return called_imports_; }
 
  private:
-  explicit WorkerProcess(WorkerOptions options) : options_(std::move(options)) {}
+  WorkerProcess(WorkerOptions options, uint64_t memory_limit)
+      : options_(std::move(options)), memory_guard_(memory_limit) {}
   [[nodiscard]] ErrorOr<void> Launch();
   // Starts the process; `control` is its end of the socket.
   [[nodiscard]] ErrorOr<pid_t> SpawnWorker(int control) const;
@@ -117,6 +121,8 @@ class WorkerProcess {
   [[nodiscard]] ErrorOr<void> SendRequest();
   // Waits until poll(2) reports the event. A worker that hangs is killed, and the error says so.
   [[nodiscard]] ErrorOr<void> WaitFor(short event);
+  // Whether the worker, its daemon or its client has exceeded the limit, now or earlier.
+  [[nodiscard]] bool UsesTooMuchMemory();
   std::string ReapAndNameEnding();
   void Kill();
   // Returns the log from this position on, or its end if that is too much.
@@ -125,6 +131,8 @@ class WorkerProcess {
   void AppendEnding(std::string_view ending);
 
   WorkerOptions options_;
+  MemoryGuard memory_guard_;
+  std::string memory_problem_;  // once it is set, each run fails with it
   WorkerDebugger* debugger_ = nullptr;
   pid_t pid_ = -1;
   pid_t launcher_ = -1;  // the thread that started it

@@ -72,6 +72,7 @@ ErrorOr<std::string_view> RunUnlessKilled(WorkerProcess& worker, const TargetInf
     // Discard the run after an interruption: a terminal's signal also reaches the case's processes.
     if (WasInterrupted()) return Error(std::string(kInterrupted));
     if (!trace && !worker.unprepared().empty()) return Error(kUnprepared + worker.unprepared());
+    if (worker.exceeded_memory()) return trace;
     const std::string victim = NameOfKilledProcess(worker, trace, live);
     if (victim.empty()) {
       if (trace && deaths == 1) {

@@ -1,6 +1,7 @@
 // What ends a world whose program does not end by itself.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 #include "sim/core/time.h"
@@ -20,7 +21,17 @@ struct RunBounds {
   Nanos real_limit_ns = 0;    // 0: none
   uint64_t output_limit = 0;  // bytes; 0: none
   uint64_t idle_limit = 0;    // calls without a wait and without data; 0: none
-  uint64_t memory_limit = 0;  // bytes per process of the program, or per cluster daemon; 0: none
+  // In bytes; 0: none. Beyond `data_limit` (RLIMIT_DATA), the allocations of a program's process or
+  // of a cluster's daemon fail. Beyond `memory_limit` (memory/memory_guard.h), the world ends.
+  uint64_t data_limit = 0;
+  uint64_t memory_limit = 0;
+
+  // Lets allocations fail first, because that is deterministic. The world still ends for what
+  // RLIMIT_DATA misses: sanitizers, shared memory, and many processes.
+  void LimitAllocations(uint64_t bytes) {
+    data_limit = bytes;
+    memory_limit = std::min(bytes, UINT64_MAX / 2) * 2;
+  }
 };
 
 // A few seconds of real time.

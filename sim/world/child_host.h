@@ -31,6 +31,7 @@ class ChildHost final : public WorldHost {
   [[nodiscard]] ErrorOr<void> Start(const IsolatedStart& first) override;
   [[nodiscard]] bool Ended(IsolatedEnd& end, int timeout_ms) override;
   void Kill() override;
+  [[nodiscard]] pid_t root_process() const override { return child_; }
   void Release() override;
 
  private:

@@ -133,7 +133,7 @@ ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemor
   // With OwnInitEntry, SpinGuard enforces the limit from outside. Use kNever and not 0, so that the
   // first process still polls the running process, and notices a crash after 50 ms, not 1 s.
   config.processor_limit = Enters<OwnInitEntry>(spec) ? kNever : spec.bounds.cpu_limit_ns;
-  config.memory_limit = spec.bounds.memory_limit;
+  config.data_limit = spec.bounds.data_limit;
   config.output_limit = spec.bounds.output_limit;
 
   memory.files.has_opaque = !spec.files.earlier.empty();

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <set>
 
 #include "sim/core/machine/kill_cause.h"
 #include "sim/core/real_machine.h"
@@ -20,6 +21,7 @@
 #include "sim/world/configure.h"
 #include "sim/world/kernel/shared/record.h"
 #include "sim/world/kernel_image.h"
+#include "sim/world/memory/memory_limit.h"
 #include "sim/world/read_result.h"
 #include "sim/world/sandbox/processes.h"
 #include "sim/world/snapshot.h"
@@ -233,7 +235,7 @@ ErrorOr<RunResult> World::Run(const Follower& follows) {
     late = late || (lives_ && spec_.watcher != nullptr && !spec_.watcher->GoesOn(MomentOf(memory)));
     late = late || (limit_ns != 0 && RealNow() - begin_ns > limit_ns) ||
            (follows && !memory.checkpoint.restores && !follows(TraceOf(memory))) ||
-           (lives_ && guard && !guard->Check());
+           (lives_ && guard && !guard->Check()) || (lives_ && UsesTooMuchMemory());
     if (lives_ && (late || memory.end.how != WorldEnd::kNone || HasLostChild())) host_->Kill();
   }
   if (!lives_) snapshot_.reset();
@@ -266,6 +268,23 @@ bool World::HasLostChild() {
   waitid(P_PID, static_cast<id_t>(child_), &ended, WEXITED | WNOHANG | WNOWAIT);
   if (ended.si_pid == 0 || memory_->adopted.pid != 0) return false;
   return memory_->adopted.ended = true;
+}
+
+bool World::UsesTooMuchMemory() {
+  if (!memory_guard_.IsDue()) return false;
+  std::vector<pid_t> roots = {host_->root_process()};
+  std::set<pid_t> program;
+  const SchedulerState& scheduler = memory_->scheduler;
+  for (int i = 0; i < scheduler.top && !std::holds_alternative<ClusterEntry>(spec_.entry); ++i) {
+    // A child of vfork(2) shows its parent's memory, which must not be counted twice.
+    const Thread& thread = scheduler.threads[static_cast<size_t>(i)];
+    if (thread.state != State::kFree && thread.of_program && !thread.borrows && thread.pid > 0)
+      program.insert(thread.pid);
+  }
+  // An adopted process and its children do not descend from the first process.
+  if (child_ > 0) roots.insert(roots.end(), program.begin(), program.end());
+  memory_excess_ = memory_guard_.Check(roots, program);
+  return memory_excess_.has_value();
 }
 
 std::string World::WhyNotBegun() const {
@@ -309,6 +328,8 @@ ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   if (memory.end.how == WorldEnd::kCheckpoint || memory.checkpoint.restores)
     return ResultAtCheckpoint();
   if (memory.end.reason[0] != '\0') return Error(memory.end.reason.data());
+  if (memory_excess_ && !memory_excess_->is_program)
+    return Error(ExplainMemoryLimit(memory_excess_->name, memory_guard_.limit()));
   const bool by_itself = memory.end.how == WorldEnd::kNone;
   if (std::holds_alternative<OwnInitEntry>(spec_.entry)) {
     const std::string advice = "; use --real-time";
@@ -326,8 +347,8 @@ ErrorOr<RunResult> World::Conclude(const IsolatedEnd& end, bool late) {
   const bool stopped = by_itself && (late || end.lost || end.status != 0);
   if (stopped && !late)
     return Error("the first process in the world was killed from outside the simulation");
-  auto result =
-      ReadResult(memory, spec_, status, stopped ? "limit real-time" : "", host.name_of_call);
+  const char* const limit = memory_excess_ ? "limit memory" : stopped ? "limit real-time" : "";
+  auto result = ReadResult(memory, spec_, status, limit, host.name_of_call);
   if (result && log_) result->log = LogOf(memory, log_->Read(), host.name_of_call);
   return result;
 }

@@ -50,6 +50,8 @@ class WorldHost {
   // Waits up to `timeout_ms` (-1: without a limit), and returns whether all processes are gone.
   [[nodiscard]] virtual bool Ended(IsolatedEnd& end, int timeout_ms) = 0;
   virtual void Kill() = 0;
+  // An ancestor of all processes that Start has started.
+  [[nodiscard]] virtual pid_t root_process() const = 0;
   // In a child of this process that must not keep the world alive.
   virtual void Release() {}
 

@@ -57,6 +57,10 @@ struct FileSpec {
   // The directory of a world whose run is over. This one sees its files over the machine's.
   std::string earlier = {};
   std::string coverage = {};  // a directory of the machine for the counters of the daemons
+  // What stays real in spite of a layer, beside the command's WritableDirectories. A pair is the
+  // beginning and the end of a file's absolute path, as in Mount::kMachineFiles.
+  std::vector<std::string> writable = {};
+  std::vector<std::pair<std::string, std::string>> real_files = {};
 };
 
 // What a run records.

@@ -55,14 +55,40 @@ XML_OUTPUT_FILE='' says 0 passing '[  PASSED  ] 1 test' 'restarted outside the s
 compile plain -fsanitize=address || exit 1 # its library must be loaded before cmapsim's
 script failing "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/wrapper' plain"
 says 1 failing 'expected: value == '
-# The first start of this wrapper keeps the second one from the failing test.
-script once "mkdir '$TEST_TMPDIR/done' || exit 0; '$TEST_TMPDIR/plain'"
+# This wrapper skips the failing test when it is restarted.
+script once "test -n \"\$CMAPSIM_WRAPPER_FILE\" || '$TEST_TMPDIR/plain'"
 script untested "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/once'"
 says 2 untested 'did not run a test program'
 # The wrapper is outside of worlds, so it may start other programs in worlds of their own.
 script mixed "'$TEST_TMPDIR/gtest' && '$cmapsim' run --pass-status -- sh -c 'exit 7'"
 script both "'$cmapsim' run --pass-status -- '$TEST_TMPDIR/mixed'"
 XML_OUTPUT_FILE='' says 7 both '[  PASSED  ] 1 test'
+test_case 'a wrapper that has changed a real file is not started again'
+for change in 'echo once >>log' 'mkdir made' 'rm old' 'mv old new' 'chmod 600 old' 'ln -s old link'; do
+  touch "$work/old"
+  script changes "cd '$work' && $change && ./gtest"
+  XML_OUTPUT_FILE='' expect 2 "after changing $(realpath "$work")/..." "$cmapsim" run -- "$work/changes"
+  prints --env=CMAPSIM_TESTS=1
+done
+expect 0 '' cat "$work/log"
+prints_just once
+script keeps "cd '$work' && mkdir -p made && rm -f none && cat log >/dev/null && ./gtest"
+XML_OUTPUT_FILE='' run 0 -- "$work/keeps"
+test_case "libtool's script may link the program again, and is started only once"
+mkdir "$work/.libs" && cp "$work/gtest" "$work/.libs/linked"
+script linked "
+# linked - temporary wrapper script for .libs/linked
+cd '$work' && echo once >>links && exec .libs/linked"
+XML_OUTPUT_FILE='' run 0 --pass-status -- "$work/linked"
+expect 0 '' cat "$work/links"
+prints_just once
+
+test_case 'closed standard descriptors do not change the verdict'
+for closed in '<&-' '>&-' '2>&-' '<&- >&- 2>&-'; do
+  XML_OUTPUT_FILE='' ends 0 sh -c "exec '$work/gtest' $closed"
+  ends 1 sh -c "exec '$work/plain' $closed"
+done
+
 test_case 'all other nesting is refused'
 script swept "'$cmapsim' sweep --output='$TEST_TMPDIR/findings' -- '$TEST_TMPDIR/plain'"
 says 2 swept 'was started inside a world'

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmapsim/rapidcheck.hpp>
+#include <fstream>
 #include <functional>
 #include <map>
 #include <sstream>
@@ -34,6 +35,25 @@ TEST(Property, HoldsWithoutFaults) {
 // The client takes every error for a missing key.
 TEST(Property, FindsTheDefectOfTheClient) {
   EXPECT_FALSE(rc::check("the quota is the key's, or not known", Check));
+}
+
+// The first case moves the property to worlds, and the later ones start there.
+TEST(Property, ChangesNoRealFile) {
+  const std::string path = testing::TempDir() + "/changed_by_cases";
+  std::ofstream(path) << "real";
+  const auto content = [&] {
+    std::string word;
+    std::ifstream(path) >> word;
+    return word;
+  };
+  EXPECT_TRUE(rc::check([&] {
+    cmapsim::Property([&] {
+      RC_ASSERT(content() == "real");
+      std::ofstream(path) << "changed";
+      RC_ASSERT(content() == "changed");
+    });
+  }));
+  EXPECT_EQ(content(), "real");
 }
 
 // Returns the result of one case, whose body calls the function at once or through After.

@@ -14,6 +14,7 @@
 #include "sim/world/stuck/stuck_watch.h"
 #include "sim/world/world.h"
 #include "testing/unit/body.h"
+#include "testing/unit/case_files.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/crash_places.h"
 #include "testing/unit/engines/body_process.h"
@@ -30,7 +31,8 @@ const std::string& RootOfCmapsim() {
   return *root;
 }
 
-std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks, WorldWatcher* watcher) {
+std::unique_ptr<World> BeginWorld(const Plan& plan, const FileSpec& files, bool forks,
+                                  WorldWatcher* watcher) {
   std::optional<CorosyncSetup> corosync = SetupFromEnvironment();
   if (corosync) {
     corosync->AdmitCaller();
@@ -42,10 +44,12 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, bool forks, WorldWatcher* wa
       .entry = AdoptEntry{.call_ns = plan.clock_reading_ns.value_or(kCallTimeOfTests)},
       .variables = {"LC_ALL=C", "TZ=UTC"},
       .corosync = std::move(corosync),
+      .files = files,
       .bounds = {.until_ns = plan.horizon_ns > 0 ? plan.horizon_ns : horizon_ns,
                  .call_limit = 4 * kMostIdleCalls,
                  .cpu_limit_ns = forks ? 2 * kSecond : 0,
-                 .idle_limit = kMostIdleCalls},
+                 .idle_limit = kMostIdleCalls,
+                 .memory_limit = MemoryLimitOfTests()},
       .recording = {.traces = true}};
   spec.watcher = watcher;
   auto world = World::Start(ChildHost::WithKeeper(WorldFiles().Below(RootOfCmapsim())), spec,
@@ -67,10 +71,11 @@ void StoreRunResult(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   end.status = ended->status;
 }
 
-BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
+BodyEnd RunForked(Reports& reports, const BodyPlan& plan, const FileSpec& files,
+                  void (*body)(void*), void* context) {
   const CapturedStream errors;
   StuckWatch stuck(RootOfCmapsim() + "/" + std::string(kStackPrinter));
-  const auto world = BeginWorld(plan.plan, /*forks=*/true, &stuck);
+  const auto world = BeginWorld(plan.plan, files, /*forks=*/true, &stuck);
   PrepareCoverage();
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
   const auto child = world->Fork([&errors] { PrepareProcessOfBody(errors); });
@@ -105,10 +110,11 @@ void PrintGdbAdviceOnce() {
       stderr);
 }
 
-BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {
+BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, const FileSpec& files,
+                       void (*body)(void*), void* context) {
   PrintGdbAdviceOnce();
   RemoveTestHostFromEnvironment();
-  const auto world = BeginWorld(plan.plan, /*forks=*/false, nullptr);
+  const auto world = BeginWorld(plan.plan, files, /*forks=*/false, nullptr);
   if (auto joined = world->Join(); !joined) RefuseTests("CMAPSIM_NO_FORK: " + joined.error());
   Body(*MakeWorldEngine(/*is_forked=*/false), reports, plan, /*is_forked=*/false)
       .Run(body, context);
@@ -117,22 +123,30 @@ BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, void (*body)(void
   return end;
 }
 
-}  // namespace
-
-BodyEnd RunBody(void (*body)(void* context), void* context) {
+BodyEnd RunInWorld(const FileSpec& files, void (*body)(void*), void* context) {
   SharedReports reports;
   const auto run = std::getenv("CMAPSIM_NO_FORK") == nullptr ? &RunForked : &RunWithoutFork;
   BodyPlan plan;
-  BodyEnd end = run(reports, plan, body, context);
+  BodyEnd end = run(reports, plan, files, body, context);
   // A real corosync must start with the body's plan. The body has checked that it parses.
   if (!reports.plan().empty()) {
     plan = {std::string(reports.plan()), ParsePlan(reports.plan(), "plan").value_or(Plan())};
     reports.Clear();
-    end = run(reports, plan, body, context);
+    end = run(reports, plan, files, body, context);
   }
   CollectCoverage();
   reports.CopyTo(end);
   return end;
+}
+
+}  // namespace
+
+BodyEnd RunBody(void (*body)(void* context), void* context) {
+  return RunInWorld(FileSpec(), body, context);
+}
+
+BodyEnd RunBodyOfCase(void (*body)(void* context), void* context) {
+  return RunInWorld(FilesOfCases(), body, context);
 }
 
 }  // namespace unit

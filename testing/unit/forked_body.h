@@ -30,6 +30,8 @@ struct BodyEnd {
 };
 
 [[nodiscard]] BodyEnd RunBody(void (*body)(void* context), void* context);
+// Like RunBody, but the body writes to an overlay (case_files.h).
+[[nodiscard]] BodyEnd RunBodyOfCase(void (*body)(void* context), void* context);
 
 }  // namespace unit
 }  // namespace cmapsim

@@ -16,6 +16,7 @@
 
 #include "sim/injection/counted/real_calls.h"
 #include "sim/world/corosync/setup.h"
+#include "sim/world/sandbox/processes.h"
 #include "testing/unit/body.h"
 #include "testing/unit/engines/hosted_body.h"
 #include "testing/unit/engines/property_case.h"
@@ -68,6 +69,7 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
   if (Body::Current() != nullptr) {
     Body::Current()->Fail("", 0, "cmapsim_run: tests cannot be nested");
   }
+  ReserveStandardDescriptors();  // the program may have closed them since its start
   BodyEnd end = kRun(body, context);
   WriteTraceIfAsked(name, end.trace);
   Result().Fill(std::move(end));
@@ -242,4 +244,5 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .is_real_corosync = [] { return g_has_real_corosync ? 1 : 0; },
     .run_case = &Run<&RunCase>,
     .prepare_cases = &PreloadVirtualHost,
+    .run_case_in_world = &Run<&RunBodyOfCase>,
 };

@@ -12,8 +12,8 @@
 #include "testing/include/cmapsim/test.h"
 
 #define CMAPSIM_HOST_SYMBOL "cmapsim_host_1"
-/* The last release that has changed the structs below, or those of cmapsim/test.h: 0.16.0. */
-#define CMAPSIM_HOST_VERSION 1600
+/* The last release that has changed the structs below, or those of cmapsim/test.h: 0.17.0. */
+#define CMAPSIM_HOST_VERSION 1700
 
 /* NOLINTBEGIN(modernize-redundant-void-arg): (void) has a meaning in C */
 /* What only code in the test program can reach. A sanitizer's function is null without it. */
@@ -73,6 +73,8 @@ struct cmapsim_host {
   const struct cmapsim_result* (*run_case)(const char* name, void (*body)(void* context),
                                            void* context);
   void (*prepare_cases)(char** argv); /* engines/hosted_body.h */
+  const struct cmapsim_result* (*run_case_in_world)(const char* name, void (*body)(void* context),
+                                                    void* context);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

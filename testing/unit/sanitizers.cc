@@ -76,16 +76,8 @@ thread_local bool t_is_test_thread = false;
 
 // The content of the file that the last option `suppressions` names, or nothing.
 std::string UsersSuppressions(const std::string& options) {
-  constexpr std::string_view kSeparators = " ,:\n\t\r";
-  constexpr std::string_view kName = "suppressions=";
-  size_t at = options.rfind(kName);
-  while (at != options.npos && at > 0 && kSeparators.find(options[at - 1]) == kSeparators.npos)
-    at = options.rfind(kName, at - 1);
-  if (at == options.npos) return {};
-  const std::string value = options.substr(at + kName.size());
-  const std::filesystem::path path = value.starts_with('"') || value.starts_with('\'')
-                                         ? value.substr(1, value.find(value[0], 1) - 1)
-                                         : value.substr(0, value.find_first_of(kSeparators));
+  const std::filesystem::path path = SanitizerOption(options, "suppressions");
+  if (path.empty()) return {};
   if (const auto text = ReadWhole(path)) return *text;
   std::error_code error;  // the sanitizer also looks beside the program
   const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
@@ -169,6 +161,18 @@ void PrepareSanitizers(const cmapsim_program* program) {
 }
 
 bool HasThreadSanitizer() { return g_program->tsan_acquire != nullptr; }
+
+std::string SanitizerOption(const std::string& options, const std::string& name) {
+  constexpr std::string_view kSeparators = " ,:\n\t\r";
+  size_t at = options.rfind(name + "=");
+  while (at != options.npos && at > 0 && kSeparators.find(options[at - 1]) == kSeparators.npos)
+    at = options.rfind(name + "=", at - 1);
+  if (at == options.npos) return {};
+  const std::string value = options.substr(at + name.size() + 1);
+  return value.starts_with('"') || value.starts_with('\'')
+             ? value.substr(1, value.find(value[0], 1) - 1)
+             : value.substr(0, value.find_first_of(kSeparators));
+}
 
 void WatchAllocations() {
   if (g_program->lsan_check == nullptr) return;

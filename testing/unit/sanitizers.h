@@ -7,6 +7,8 @@
 // A body that has returned, and whose process exits with an error, has a sanitizer's report.
 #pragma once
 
+#include <string>
+
 #include "testing/unit/host_table.h"
 
 namespace cmapsim {
@@ -17,6 +19,8 @@ inline constexpr int kLeakStatus = 23;  // as LeakSanitizer's own
 // Refuses a sanitizer that would miss defects. It may execute the program again.
 void PrepareSanitizers(const cmapsim_program* program);
 [[nodiscard]] bool HasThreadSanitizer();
+// The last value of the option `name` in a text such as that of ASAN_OPTIONS, or an empty string.
+[[nodiscard]] std::string SanitizerOption(const std::string& options, const std::string& name);
 
 void WatchAllocations();
 // Whether LeakSanitizer has found a leak. It has then printed its report.

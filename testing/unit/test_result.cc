@@ -5,10 +5,13 @@
 
 #include "sim/core/lists.h"
 #include "sim/core/match/ubsan.h"
+#include "sim/core/sizes.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/world/memory/memory_limit.h"
+#include "testing/unit/engines/body_process.h"
 #include "testing/unit/trace_excerpt.h"
 
 namespace cmapsim {
@@ -37,6 +40,10 @@ std::string MeaningOfEnding(const TraceEnding& ending) {
       return "The test was killed by a signal";
     case EndingKind::kUntil:
     case EndingKind::kLimit:
+      if (RunEnding::Parse(ending.words).limit == RunLimit::kMemory) {
+        return "The test used more than " + FormatSize(MemoryLimitOfTests()) + " of memory (set " +
+               kMemoryLimitVariable + "=SIZE to change the limit, or 0 to disable it)";
+      }
       return "The test exceeded a limit";
     case EndingKind::kExit:
       if (ending.detail == kLongjmp) {

@@ -12,6 +12,7 @@
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/world/files/writable.h"
+#include "sim/world/memory/memory_limit.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/options/nearest.h"
 
@@ -24,6 +25,7 @@ using Words = std::vector<std::string>;
 struct ParsedUse {
   explicit ParsedUse(const Words& words, const std::vector<CommandFact>& facts = {}) {
     WritableDirectories().clear();
+    MemoryLimitText() = kDefaultMemoryLimit;
     commands = AddCommands(line, "findings", words.front());
     command().SetFailure([this](const std::string& problem) {
       refusal = problem;

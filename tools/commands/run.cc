@@ -28,6 +28,7 @@
 #include "sim/world/stuck/stuck_watch.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/exit_status.h"
+#include "tools/commands/core/memory_limit_option.h"
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/core/output.h"
@@ -211,6 +212,10 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
                     "link it dynamically");
   const auto preload = FindTestHost();
   if (!preload) return FailWith(preload.error());
+  if (auto checked = CheckWritable(); !checked) return FailWith(checked.error());
+  if (!WritableDirectories().empty()) variables.push_back(WritableVariable());
+  if (!MemoryLimitWords().empty())
+    variables.push_back(std::string(kMemoryLimitVariable) + "=" + MemoryLimitText());
   TestProgram tests = {.preload = *preload,
                        .program = program,
                        .arguments = options.program,
@@ -297,7 +302,7 @@ int Run(const CommandLine& line, RunOptions options) {
   const auto file = FindProgram(options.program.front());
   if (!file) return FailWith(file.error());
   const bool has_tests = HasTests(*file, *variables);
-  if (!has_tests) {
+  if (!has_tests && !IsLibtoolScriptOfTests(*file)) {
     if (auto kept = line.CheckRules({{kWithTestProgram, false}}); !kept)
       return FailWith(kept.error());
     if (const auto status = RunProgram(options, *plan, *bounds, *variables)) return *status;
@@ -334,6 +339,7 @@ Command AddRun(CommandLine& line) {
               "Exit with status 2 if there is a note but no finding, for example if a setting had "
               "no effect or a connection stayed open");
   AddWritableOption(run);
+  AddMemoryLimitOption(run);
   run.AddFlag("--dump-keys", options->dump_keys,
               "Print the final keys, in the format of a plan's initial keys");
   run.AddOption("--world-log", takes::kPath, options->world_log, "Log every system call to PATH");

@@ -229,7 +229,7 @@ Command AddShrink(CommandLine& line) {
       "--c-program", takes::kPath, options->c_program,
       "If possible, also write to PATH a C program that reproduces the finding using only libcmap");
   shrink.AlsoFor(kShrinkCluster, {"plan", "--corosync", "--corosync-library-dir", "--writable",
-                                  "--clause", "--output"});
+                                  "--memory-limit", "--clause", "--output"});
   DeclareShrinkRules(shrink);
   shrink.SetFooter(
       "Exit status:\n"

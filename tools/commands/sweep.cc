@@ -258,7 +258,7 @@ Command AddSweep(CommandLine& line, const std::string& findings_directory) {
   AddSearchOptions(sweep, options->search);
   AddClusterRules(sweep);
   AddProgramSweepOptions(sweep, options->of_program);
-  sweep.AlsoFor(kSweepPlans, {"--writable"});
+  sweep.AlsoFor(kSweepPlans, {"--writable", "--memory-limit"});
   DeclareSweepRules(sweep);
   sweep.SetFooter(
       "To find the faults that break a program, pass the program and its arguments after --.\n\n"

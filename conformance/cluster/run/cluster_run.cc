@@ -34,6 +34,7 @@
 #include "sim/world/corosync/build_environment.h"
 #include "sim/world/files/mounts.h"
 #include "sim/world/files/writable.h"
+#include "sim/world/memory/memory_limit.h"
 #include "sim/world/sandbox/sandbox.h"
 
 namespace cmapsim {
@@ -54,16 +55,15 @@ constexpr RunBounds kClusterBounds = {.call_limit = kDefaultCallLimit,
                                       .real_limit_ns = kDefaultRealLimit,
                                       .output_limit = kDefaultOutputLimit};
 
-constexpr uint64_t kDaemonMemoryLimit = uint64_t{2} << 30;
-
 // The cost of a run grows about as the cube of its nodes.
 RunBounds BoundsFor(const ClusterPlan& plan, const Builds& builds) {
   RunBounds bounds = kClusterBounds;
   if (plan.size() > 24) bounds.real_limit_ns = kHour;
   if (builds.real_time) bounds.real_limit_ns = 0;
-  // A faulty daemon can use all the machine's memory before it reaches a time limit. --real-time
-  // has no memory limit, because only the simulated kernel can lift it for a sanitizer.
-  if (!builds.real_time) bounds.memory_limit = kDaemonMemoryLimit;
+  // In real time allocations are not limited, because only the simulated kernel can lift that limit
+  // for a sanitizer.
+  bounds.memory_limit = MemoryLimit().value_or(0);
+  if (!builds.real_time) bounds.LimitAllocations(bounds.memory_limit);
   return bounds;
 }
 
@@ -179,7 +179,7 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
     builds.words += " --corosync-library-dir=" + ShellWord(first->libraries);
   if (!options.other_libraries.empty())
     builds.words += " --other-library-dir=" + ShellWord(other->libraries);
-  builds.words += WritableWords();
+  builds.words += WritableWords() + MemoryLimitWords();
   if (options.real_time) {
     if (const auto why = SandboxUnavailable(SandboxPurpose::kCluster))
       return Error("--real-time: " + *why);
@@ -187,7 +187,7 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
     builds.has_coverage = false;
     builds.words += " --real-time";
   }
-  return CheckWritable().map([&] { return builds; });
+  return CheckWritable().and_then(&MemoryLimit).map([&](uint64_t /*limit*/) { return builds; });
 }
 
 const std::string& Builds::version() const {

@@ -145,6 +145,8 @@ class OutcomeJudge {
       case EndingKind::kLimit:
         if (run_.ending.limit == RunLimit::kRealTime)
           return ProgramFinding{FindingKind::kHang, "the run exceeds the real-time limit"};
+        if (run_.ending.limit == RunLimit::kMemory)
+          return ProgramFinding{FindingKind::kExhausts, "the program exceeds --memory-limit"};
         return ProgramFinding{
             run_.ending.limit == RunLimit::kProcesses ? FindingKind::kForks : FindingKind::kFloods,
             "the program exceeds a limit, so the run ends with \"" + run_.ending.text + "\""};

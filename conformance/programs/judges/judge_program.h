@@ -47,7 +47,8 @@ inline namespace programs {
   X(kUnknownHandle, "unknown handle",  "The program calls libcmap with a handle that it did not get from cmap_initialize.") \
   X(kGrows,       "memory grows",      "The program leaks memory each time the same event occurs.") \
   X(kLeftOpen,    "left open",         "The program leaks connections, descriptors, files, iterators or trackers.") \
-  X(kLeaks,       "memory leak",       "LeakSanitizer reports a leak that does not occur in the run without faults.")
+  X(kLeaks,       "memory leak",       "LeakSanitizer reports a leak that does not occur in the run without faults.") \
+  X(kExhausts,    "memory exhausted",  "The program uses more memory than --memory-limit allows.")
 // clang-format on
 
 // The ways in which a program can go wrong, as the table above lists them.

@@ -8,6 +8,7 @@
 
 #include "sim/core/machine/memory_file.h"
 #include "sim/core/process/process.h"
+#include "sim/world/memory/memory_limit.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -35,7 +36,9 @@ RunCheck::RunCheck(const std::string& command, std::shared_ptr<SandboxHost> host
   plan_.horizon_ns = kDay;
   fcntl(said_.fd(), F_SETFL, O_APPEND);
   spec_.files.changes = FileSpec::kPrivate;
-  spec_.bounds = {.until_ns = kDay, .real_limit_ns = kCheckSeconds * kSecond};
+  spec_.bounds = {.until_ns = kDay,
+                  .real_limit_ns = kCheckSeconds * kSecond,
+                  .memory_limit = MemoryLimit().value_or(0)};
   spec_.output = spec_.errors = said_.fd();
   // The first process of the world keeps these descriptors, whatever the check's processes close.
   std::vector<std::string> paths;

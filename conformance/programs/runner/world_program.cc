@@ -200,9 +200,9 @@ ErrorOr<std::vector<std::unique_ptr<WorldProgram>>> MakeWorldPrograms(
     spec.bounds.real_limit_ns = bounds.real_seconds * kSecond;
     spec.bounds.output_limit = static_cast<uint64_t>(bounds.output_bytes);
     spec.bounds.idle_limit = kMostIdleCalls;
-    // The sanitizers reserve terabytes of address space, so they get no memory limit.
-    if (!prepared.has_sanitizer)
-      spec.bounds.memory_limit = static_cast<uint64_t>(bounds.memory_bytes);
+    // The sanitizers reserve terabytes of address space, so their allocations cannot be limited.
+    spec.bounds.memory_limit = bounds.memory_bytes;
+    if (!prepared.has_sanitizer) spec.bounds.LimitAllocations(bounds.memory_bytes);
     for (size_t i = 0; i < program.start_points_.size(); ++i) {
       WorldProgram::StartPoint& start = program.start_points_[i];
       start.place = static_cast<SnapshotPoint>(i);

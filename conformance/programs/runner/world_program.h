@@ -48,7 +48,7 @@ struct ProgramRunLimits {
   int64_t cpu_seconds = 2;
   int64_t real_seconds = 60;
   int64_t output_bytes = 16 << 20;
-  int64_t memory_bytes = int64_t{2} << 30;
+  uint64_t memory_bytes = 0;  // 0: no limit
 };
 
 // The ProgramRunner of one parallel job. It keeps worlds with snapshots, and begins runs there.

@@ -4,6 +4,7 @@
 //   LD_PRELOAD="$LD_PRELOAD:wrong_daemon.so" WRONG_DAEMON="loop 3" exec corosync "$@"
 //
 //   exit N, hang N, loop N   does so instead of sending the nth reply, whichever client asked
+//   grow N                   likewise, but allocates 100 MiB and then loops
 //   refuses_set              answers each cmap_set with an error
 //   endless_iteration        never says that an iteration is over
 //   no_delete_of_statistic   never tells a tracker that a statistic went
@@ -144,6 +145,7 @@ void BreakDownAtNthReply() {
   static int left = blank != std::string_view::npos ? std::atoi(&Defect()[blank]) : 0;
   if (--left != 0) return;
   if (Defect().starts_with("exit")) _exit(1);
+  if (Defect().starts_with("grow")) static const std::string ballast(100 << 20, 'x');
   volatile bool goes_on = true;
   while (goes_on) {
     if (Defect().starts_with("hang")) pause();

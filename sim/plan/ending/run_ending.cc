@@ -13,7 +13,8 @@ inline namespace plan {
 RunEnding RunEnding::Parse(std::string_view text) {
   using enum EndingKind;
   // These names are in the order of RunLimit.
-  constexpr std::string_view kLimits[] = {"trace", "output", "processes", "cpu-time", "real-time"};
+  constexpr std::string_view kLimits[] = {"trace",    "output",    "processes",
+                                          "cpu-time", "real-time", "memory"};
   RunEnding end;
   end.text = text;
   end.kind = ParseEnding(TakeTo(text, " ")).value_or(kFinished);

@@ -15,7 +15,7 @@ namespace cmapsim {
 inline namespace plan {
 
 // The resource limit that has ended a run.
-enum class RunLimit : uint8_t { kTrace, kOutput, kProcesses, kCpuTime, kRealTime, kOther };
+enum class RunLimit : uint8_t { kTrace, kOutput, kProcesses, kCpuTime, kRealTime, kMemory, kOther };
 
 struct RunEnding {
   std::string text;  // as after "=" in a trace; only for output

@@ -14,7 +14,8 @@ TEST(RunEnding, HasTheFieldOfItsKind) {
   EXPECT_EQ(RunEnding::Parse("stall poll").waits_in, "poll");
   EXPECT_EQ(RunEnding::Parse("limit trace").limit, RunLimit::kTrace);
   EXPECT_EQ(RunEnding::Parse("limit real-time").limit, RunLimit::kRealTime);
-  EXPECT_EQ(RunEnding::Parse("limit memory").limit, RunLimit::kOther);
+  EXPECT_EQ(RunEnding::Parse("limit memory").limit, RunLimit::kMemory);
+  EXPECT_EQ(RunEnding::Parse("limit calls").limit, RunLimit::kOther);
 }
 
 TEST(RunEnding, HasNoFieldOfAnotherKind) {

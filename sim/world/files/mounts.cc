@@ -35,24 +35,37 @@ class Table {
     if (!error && std::ranges::none_of(rows_, claims)) Add(kind, whole);
   }
 
+  void AddRealFiles(const std::filesystem::path& beginning, const std::string& end) {
+    std::error_code error;
+    const auto directory = std::filesystem::weakly_canonical(beginning.parent_path(), error);
+    if (!error)
+      real_files_.emplace_back(directory / beginning.filename(), Row(Mount::kMachineFiles, end));
+  }
+
   [[nodiscard]] ErrorOr<std::vector<Mount>> Rows() const {
-    if (rows_.size() >= kMostMounts)
+    // In reverse order /a/b comes before /a, so the first mount that matches a path is the closest.
+    // Real files come directly before the root, so that a world's own directories stay private.
+    std::vector<std::pair<std::string, Row>> rows(rows_.rbegin(), rows_.rend());
+    rows.insert(rows.end() - 1, real_files_.begin(), real_files_.end());
+    if (rows.size() >= kMostMounts)
       return Error("too many shared or writable directories; expected at most 16");
     std::vector<Mount> mounts;
-    // In reverse order /a/b comes before /a, so the first mount that matches a path is the closest.
-    for (auto row = rows_.rbegin(); row != rows_.rend(); ++row) {
+    for (const auto& [path, row] : rows) {
       Mount& mount = mounts.emplace_back();
-      if (row->first.size() >= mount.path.bytes.size())
-        return Error(row->first + ": the path is too long for a world; expected at most 511 bytes");
-      mount.kind = row->second.first;
-      mount.path = row->first;
-      mount.source = row->second.second;
+      if (path.size() >= mount.path.bytes.size())
+        return Error(path + ": the path is too long for a world; expected at most 511 bytes");
+      mount.kind = row.first;
+      mount.path = path;
+      mount.source = row.second;
     }
     return mounts;
   }
 
  private:
-  std::map<std::string, std::pair<Mount::Kind, std::string>> rows_;
+  using Row = std::pair<Mount::Kind, std::string>;  // with the source
+
+  std::map<std::string, Row> rows_;
+  std::vector<std::pair<std::string, Row>> real_files_;
 };
 
 // `var` is the --localstatedir of corosync or pacemaker.
@@ -120,6 +133,8 @@ ErrorOr<std::vector<Mount>> MountsOf(const WorldSpec& spec, const std::string& d
   if (usual == Mount::kLayer) {
     if (auto checked = CheckWritable(); !checked) return Error(checked.error());
     for (const std::string& path : WritableDirectories()) table.AddOfUser(Mount::kMachine, path);
+    for (const std::string& path : files.writable) table.AddOfUser(Mount::kMachine, path);
+    for (const auto& [beginning, end] : files.real_files) table.AddRealFiles(beginning, end);
   }
   if (std::holds_alternative<ClusterEntry>(spec.entry)) {
     const Mount::Kind of_user =

@@ -49,8 +49,8 @@ void LowerSoftLimit(int resource, rlim_t most) {
 }
 
 void LimitMemory() {
-  if (TheConfig().memory_limit == 0) return;
-  LowerSoftLimit(RLIMIT_DATA, TheConfig().memory_limit);
+  if (TheConfig().data_limit == 0) return;
+  LowerSoftLimit(RLIMIT_DATA, TheConfig().data_limit);
   // Thread stacks count as data, and the stack limit is their default size.
   constexpr rlim_t kDefaultStackLimit = rlim_t{8} << 20;
   LowerSoftLimit(RLIMIT_STACK, kDefaultStackLimit);

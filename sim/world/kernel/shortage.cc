@@ -77,7 +77,7 @@ void RememberMachineLimits() {
 
 bool LiftMemoryLimitForSanitizer(const Call& call) {
   constexpr uint64_t kShadowFlags = MAP_FIXED | MAP_NORESERVE | MAP_ANONYMOUS;
-  const uint64_t most = TheConfig().memory_limit;
+  const uint64_t most = TheConfig().data_limit;
   if (call.number != SYS_mmap || (call.arguments[3] & kShadowFlags) != kShadowFlags ||
       call.arguments[1] < most || SoftLimit(RLIMIT_DATA) != most) {
     return false;

@@ -28,6 +28,7 @@ class SandboxHost final : public WorldHost {
     return isolation_->Ended(end, timeout_ms);
   }
   void Kill() override { isolation_->Kill(); }
+  [[nodiscard]] pid_t root_process() const override { return isolation_->keeper(); }
 
  private:
   DirectoryRemover remover_;

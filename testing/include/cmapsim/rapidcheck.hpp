@@ -237,7 +237,7 @@ inline void Property(const std::function<void()>& body) {
     body();
   };
   const internal::Outcome outcome = internal::RunBody(
-      "property", with_faults, summary.needs_worlds() ? &cmapsim_run : &cmapsim_run_case);
+      "property", with_faults, summary.needs_worlds() ? &cmapsim_run_case_in_world : &cmapsim_run_case);
   // A failed RC_ASSERT fails only the case, because a test may expect rc::check to fail. No test
   // expects any other failure, such as a crash, so that also fails the current GoogleTest test.
   if (outcome.by_googletest || (!outcome.result.passed && !outcome.by_rapidcheck)) {

@@ -85,6 +85,9 @@ const struct cmapsim_result* cmapsim_run(const char* name, void (*body)(void* co
  * test cannot run there, or fails there, it is rerun in a world. */
 const struct cmapsim_result* cmapsim_run_case(const char* name, void (*body)(void* context),
                                               void* context);
+/* Like cmapsim_run_case, but always uses a world. A case changes no real file on either engine. */
+const struct cmapsim_result* cmapsim_run_case_in_world(const char* name,
+                                                       void (*body)(void* context), void* context);
 
 /* For test framework adapters. The functions below work only inside a test body. If one is called
  * elsewhere, it calls this handler, which must fail the current test and not return. Without a

@@ -10,6 +10,9 @@
 #include <cstdlib>
 
 #include "sim/core/error_or.h"
+#include "sim/core/process/process.h"
+#include "sim/core/sizes.h"
+#include "sim/world/memory/memory_limit.h"
 #include "testing/unit/refusal.h"
 
 namespace cmapsim {
@@ -86,6 +89,13 @@ void PrepareProcessOfBody(const CapturedStream& errors) {
     std::signal(crash, SIG_DFL);
   }
   RemoveTestHostFromEnvironment();
+}
+
+uint64_t MemoryLimitOfTests() {
+  const std::string text = OwnVariable(kMemoryLimitVariable);
+  const auto bytes = ParseSize(text.empty() ? kDefaultMemoryLimit : text);
+  if (!bytes) RefuseTests(std::string(kMemoryLimitVariable) + ": " + SizeProblem(text));
+  return *bytes;
 }
 
 }  // namespace unit

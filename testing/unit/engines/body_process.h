@@ -1,6 +1,7 @@
 // What the test program sets up for the process of a body, in a world or on the virtual host.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "testing/unit/forked_body.h"
@@ -44,6 +45,9 @@ class CapturedStream {
 void RemoveTestHostFromEnvironment();
 // Call this directly after the fork.
 void PrepareProcessOfBody(const CapturedStream& errors);
+
+// The memory that a body may use, in bytes; 0: no limit. Ends the program if the variable is wrong.
+[[nodiscard]] uint64_t MemoryLimitOfTests();
 
 }  // namespace unit
 }  // namespace cmapsim

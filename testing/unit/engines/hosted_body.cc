@@ -26,6 +26,7 @@
 #include "sim/world/corosync/setup.h"
 #include "sim/world/kernel/shared/capacity.h"
 #include "sim/world/kernel/shared/memory.h"
+#include "sim/world/memory/memory_guard.h"
 #include "testing/unit/body.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/engines/body_process.h"
@@ -126,16 +127,17 @@ void StayOnThisProcessor() {
   _exit(0);
 }
 
-// Returns false if the child has stopped making calls, or prints without end. A world has exact
-// limits for both, so the real time here decides only where the case runs.
+// Returns false if the child has stopped making calls, prints without end or uses too much memory.
+// A world has these limits too, so the real time here decides only where the case runs.
 bool AwaitChild(pid_t child, HostEngine& engine, const auto& has_printed_too_much) {
   constexpr int kLookMs = 50;
   constexpr int kMostLooksWithoutCall = 100;
   pollfd ended = {static_cast<int>(syscall(SYS_pidfd_open, child, 0)), POLLIN, 0};
   if (ended.fd < 0) return false;
   uint64_t calls = 0;
+  MemoryGuard memory(MemoryLimitOfTests());
   for (int looks = 0; looks < kMostLooksWithoutCall && poll(&ended, 1, kLookMs) <= 0; ++looks) {
-    if (has_printed_too_much()) break;
+    if (has_printed_too_much() || (memory.IsDue() && memory.Check({child}))) break;
     if (std::exchange(calls, engine.CountCalls()) != engine.CountCalls()) looks = 0;
   }
   close(ended.fd);

@@ -29,7 +29,7 @@ BodyEnd RunCase(void (*body)(void* context), void* context) {
     std::fflush(stdout);  // as a body does in a world, before its standard error is passed on
     return *std::move(hosted);
   }
-  BodyEnd end = RunBody(body, context);
+  BodyEnd end = RunBodyOfCase(body, context);
   if (!hosted || !HasPassed(end)) {
     end.notes[CMAPSIM_NOTE_WORLD] = hosted ? "a case failed" : hosted.error();
     return end;

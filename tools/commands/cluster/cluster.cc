@@ -42,6 +42,7 @@
 #include "tools/commands/commands.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/memory_limit_option.h"
 #include "tools/commands/core/output.h"
 #include "tools/commands/core/search/plan_directory.h"
 #include "tools/commands/core/target/library.h"
@@ -511,6 +512,7 @@ Command AddCluster(CommandLine& line, const std::string& findings_directory) {
                   "With the failure table, also measure how long a node pause, a network outage or "
                   "an sbd disk delay can be before it leads to fencing");
   AddWritableOption(cluster);
+  AddMemoryLimitOption(cluster);
   cluster
       .AddOption("--trace", takes::kPath, options->trace,
                  "Write the trace to PATH, for `cmapsim report`. With several runs, write only the "

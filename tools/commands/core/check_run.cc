@@ -163,7 +163,8 @@ class Check {
 void AddCheckOptions(CommandLine& command, CheckOptions& options) {
   command.OnlyFor(command.forms().usual);
   AddCheckTargetOptions(command, options);
-  command.AlsoFor(kCheckClusters, {"--corosync", "--corosync-library-dir", "--writable"});
+  command.AlsoFor(kCheckClusters,
+                  {"--corosync", "--corosync-library-dir", "--writable", "--memory-limit"});
   command
       .AddOption("--shrink-seconds", "N", options.shrink_seconds,
                  "Time limit for shrinking failing cases, in seconds (default: 10)")

@@ -12,10 +12,12 @@
 #include "conformance/targets/replay_command.h"
 #include "sim/core/sha256.h"
 #include "sim/core/shell.h"
+#include "sim/core/sizes.h"
 #include "sim/core/time.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/environment.h"
 #include "tools/commands/core/interrupt.h"
+#include "tools/commands/core/memory_limit_option.h"
 #include "tools/commands/core/search/plan_directory.h"
 #include "tools/commands/core/target/identity.h"
 #include "tools/commands/core/writable_option.h"
@@ -40,17 +42,13 @@ ErrorOr<ProgramRunLimits> BoundsOf(const ProgramLine& options) {
   }
   bounds.cpu_seconds = *cpu_ns / kSecond;
   bounds.real_seconds = std::max(bounds.real_seconds, 2 * bounds.cpu_seconds);
-  const std::pair<std::string, int64_t*> sizes[] = {{options.memory_limit, &bounds.memory_bytes},
-                                                    {options.output_limit, &bounds.output_bytes}};
-  for (const auto& [text, bytes] : sizes) {
-    const auto size = ParseSize(text);
-    if (!size || *size == 0 || *size > std::numeric_limits<int64_t>::max()) {
-      return Error(
-          std::string(bytes == &bounds.memory_bytes ? "--memory-limit=" : "--output-limit=") +
-          text + ": expected a size, such as 64MiB");
-    }
-    *bytes = static_cast<int64_t>(*size);
-  }
+  const auto output = ParseSize(options.output_limit);
+  if (!output || *output == 0 || *output > std::numeric_limits<int64_t>::max())
+    return Error("--output-limit=" + options.output_limit + ": expected a size, such as 64MiB");
+  bounds.output_bytes = static_cast<int64_t>(*output);
+  const auto memory = MemoryLimit();
+  if (!memory) return Error(memory.error());
+  bounds.memory_bytes = *memory;
   return bounds;
 }
 
@@ -128,7 +126,8 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
   AddCorosyncOptions(line, options.corosync);
   line.AllowAlone("--corosync", kMachinesCorosync);
   AddWritableOption(line);
-  line.AlsoFor(kSweepCluster | kFuzzClusters, {"--corosync", "--writable"});
+  AddMemoryLimitOption(line);
+  line.AlsoFor(kSweepCluster | kFuzzClusters, {"--corosync", "--writable", "--memory-limit"});
   AddExpectationOptions(line, options.expectations);
   line.AddOption("--baseline", takes::kInputDirectory, options.known,
                  "For programs: ignore the findings that are already in this directory");
@@ -137,8 +136,6 @@ void AddProgramOptions(CommandLine& line, ProgramLine& options) {
                  "first-cmap-call, or a function of the program (default: first-cmap-call)");
   line.AddOption("--cpu-limit", "DURATION", options.cpu_limit,
                  "For programs: maximum CPU time between two interposed calls (default: 2s)");
-  line.AddOption("--memory-limit", "SIZE", options.memory_limit,
-                 "For programs: maximum memory per process (default: 2GiB)");
   line.AddOption("--output-limit", "SIZE", options.output_limit,
                  "For programs: maximum output per run (default: 16MiB)");
 }
@@ -205,7 +202,7 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
   if (!worlds) return Error(worlds.error());
   search.worlds = std::move(*worlds);
   for (const std::string& sentence : prepared->told) InformAboutProgram(search, sentence);
-  search.command.run_words += options.corosync.Words() + WritableWords();
+  search.command.run_words += options.corosync.Words() + WritableWords() + MemoryLimitWords();
   search.baseline.command = options.program;
   search.corosync = *corosync;
   search.baseline.real_corosync = corosync->has_value();

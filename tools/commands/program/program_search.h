@@ -35,14 +35,13 @@ struct ProgramLine {
   std::string known;                   // a directory of findings
   ExpectationOptions expectations;
   std::string cpu_limit = "2s";
-  std::string memory_limit = "2GiB";
   std::string output_limit = "16MiB";
   std::string snapshot = kFirstCmapCall;
   RealCorosyncOptions corosync;
   bool unfair = false;
 };
 
-// Adds these options to `sweep` or `fuzz`. Only --corosync and --writable also go with --cluster.
+// Adds these options to `sweep` or `fuzz`. Only --corosync, --writable and --memory-limit also go with --cluster.
 void AddProgramOptions(CommandLine& line, ProgramLine& options);
 
 // All that a search of a program needs: its command, its plan, the user's expectations, and the

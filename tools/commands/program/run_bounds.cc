@@ -1,12 +1,13 @@
 #include "tools/commands/program/run_bounds.h"
 
 #include <csignal>
-#include <utility>
 
+#include "sim/core/sizes.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/yaml/duration_problem.h"
+#include "sim/world/memory/memory_limit.h"
 #include "tools/commands/core/exit_status.h"
 
 namespace cmapsim {
@@ -15,8 +16,6 @@ namespace {
 
 // Programs sleep for longer than tests do.
 constexpr Nanos kDefaultUntil = 30 * kDay;
-
-constexpr std::pair<std::string_view, int> kUnits[] = {{"GiB", 30}, {"MiB", 20}, {"KiB", 10}};
 
 ErrorOr<Nanos> DurationOf(const std::string& option, const std::string& text, Nanos usual_ns) {
   const auto duration = text.empty() ? usual_ns : ParseDuration(text);
@@ -46,6 +45,8 @@ std::string ExplainLimit(const RunResult& run, const RunBounds& bounds) {
     return "the program wrote more than " + FormatSize(bounds.output_limit) +
            "; --output-limit=SIZE changes the limit, and 0 disables it";
   }
+  if (run.ending.limit == RunLimit::kMemory)
+    return ExplainMemoryLimit("the program", bounds.memory_limit);
   if (run.ending.limit == RunLimit::kProcesses) {
     return "the program and its children had more than " + std::to_string(MostThreadsFor(1)) +
            " processes or threads at the same time";
@@ -125,13 +126,12 @@ ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool 
   bounds.output_limit = kDefaultOutputLimit;
   if (!options.output_limit.empty()) {
     const auto size = ParseSize(options.output_limit);
-    if (!size) {
-      return Error("--output-limit: \"" + options.output_limit +
-                   "\" is not a size; expected a number of bytes, optionally with KiB, MiB or GiB, "
-                   "such as 10MiB");
-    }
+    if (!size) return Error("--output-limit: " + SizeProblem(options.output_limit));
     bounds.output_limit = *size;
   }
+  const auto memory_limit = MemoryLimit();
+  if (!memory_limit) return Error(memory_limit.error());
+  bounds.memory_limit = *memory_limit;
   return bounds;
 }
 
@@ -155,9 +155,9 @@ int StatusOfEnding(const RunResult& run, const RunBounds& bounds) {
   if (HasEnding(run, EndingKind::kUntil) && bounds.until_by == TimeBoundSource::kUser)
     return kConforms;
   // Only these limits are findings, because the program need not be the cause of the others.
-  const bool by_program = run.ending.limit == RunLimit::kOutput ||
-                          run.ending.limit == RunLimit::kProcesses ||
-                          run.ending.limit == RunLimit::kCpuTime;
+  const bool by_program =
+      run.ending.limit == RunLimit::kOutput || run.ending.limit == RunLimit::kMemory ||
+      run.ending.limit == RunLimit::kProcesses || run.ending.limit == RunLimit::kCpuTime;
   if (HasEnding(run, EndingKind::kLimit) && !by_program) return kProblem;
   return kFinding;
 }
@@ -165,27 +165,6 @@ int StatusOfEnding(const RunResult& run, const RunBounds& bounds) {
 std::string RoundedDuration(Nanos duration_ns) {
   constexpr Nanos kUnit = 10 * kMillisecond;
   return FormatDuration(duration_ns / kUnit * kUnit);
-}
-
-std::optional<uint64_t> ParseSize(std::string_view text) {
-  int bits = 0;
-  for (const auto& [unit, unit_bits] : kUnits) {
-    if (!text.ends_with(unit)) continue;
-    text.remove_suffix(unit.size());
-    bits = unit_bits;
-    break;
-  }
-  const auto number = ParseNumber<uint64_t>(text);
-  if (!number || *number > (UINT64_MAX >> bits)) return std::nullopt;
-  return *number << bits;
-}
-
-std::string FormatSize(uint64_t bytes) {
-  for (const auto& [unit, bits] : kUnits) {
-    if (bytes == 0 || bytes % (uint64_t{1} << bits) != 0) continue;
-    return std::to_string(bytes >> bits) + " " + std::string(unit);
-  }
-  return Count(bytes, "byte");
 }
 
 }  // namespace tools

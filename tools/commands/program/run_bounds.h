@@ -10,7 +10,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "sim/core/error_or.h"
 #include "sim/core/time.h"
@@ -49,11 +48,6 @@ void AddBoundOptions(CommandLine& run, BoundOptions& options);
 
 // Formats a virtual duration, rounded down to 10 ms to hide the time of the program's own work.
 [[nodiscard]] std::string RoundedDuration(Nanos duration_ns);
-
-// Parses a size in bytes: "65536", "64KiB", "10MiB", "1GiB". Nothing for any other text.
-[[nodiscard]] std::optional<uint64_t> ParseSize(std::string_view text);
-// Formats a size in the largest unit that divides it, such as "64 KiB".
-[[nodiscard]] std::string FormatSize(uint64_t bytes);
 
 }  // namespace tools
 }  // namespace cmapsim

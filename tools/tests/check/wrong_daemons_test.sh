@@ -31,6 +31,11 @@ prints 'a case could not be prepared: '
 # The keys of a case are deleted by an iteration.
 check 1 endless_iteration cmap_iter_next.next 3
 
+test_case 'a daemon that exceeds the memory limit during a case ends the check'
+daemon 'grow 40'
+expect 2 'corosync used more than 100 MiB of memory; --memory-limit=SIZE' \
+  "$cmapsim" check "${live[@]}" --memory-limit=100MiB --findings="$work/findings"
+
 test_case 'a build without udpu'
 # A smaller check does not reach the case that needs udpu.
 cat >"$work/corosync" <<SCRIPT

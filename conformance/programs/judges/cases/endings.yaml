@@ -76,6 +76,10 @@
   given: READER; REFUSED
   breaks: ends limit processes
   keeps: prints limit 3
+- finds: memory exhausted [] --memory-limit
+  given: READER; REFUSED
+  breaks: ends limit memory
+  keeps: prints limit 3
 - finds: waits for ever [] never exits
   given: READER; 1h ends until
   breaks: [REFUSED, KILL; ends deadlock poll]

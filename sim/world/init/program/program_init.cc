@@ -102,7 +102,7 @@ pid_t StartService(const Pipe& input) {
   // A group of its own: signals to the program's group do not reach the service.
   setpgid(0, 0);
   RunningThread().of_program = true;
-  if (const uint64_t most = TheConfig().memory_limit; most != 0) {
+  if (const uint64_t most = TheConfig().data_limit; most != 0) {
     rlimit limit = {};  // the hard limit stays, for LiftMemoryLimitForSanitizer
     getrlimit(RLIMIT_DATA, &limit);
     limit.rlim_cur = most;

@@ -33,6 +33,9 @@ struct Mount {
   enum Kind : uint8_t {
     kNone,     // the end of the table
     kMachine,  // the machine's own files, writable
+    // The same for the files whose paths begin with `path` and end with `source`. If `source` is
+    // empty, they end with a digit, as after a pid. Landlock allows them only to adopted processes.
+    kMachineFiles,
     kReadOnly,
     kProc,
     kHidden,  // no path with this prefix exists
@@ -104,7 +107,7 @@ struct WorldConfig {
   uint64_t call_limit;  // calls without a wait
   uint64_t idle_limit;  // calls without a wait and without data
   Nanos processor_limit;
-  uint64_t memory_limit;  // RunBounds::memory_limit
+  uint64_t data_limit;    // RunBounds::data_limit
   uint64_t output_limit;  // bytes
 };
 

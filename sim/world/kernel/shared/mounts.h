@@ -26,6 +26,12 @@ inline namespace kernel {
     size_t same = 0;
     while (same < path.size() && mount.path.bytes[same] == path[same]) ++same;
     if (mount.path.bytes[same] != '\0') continue;
+    if (mount.kind == Mount::kMachineFiles) {
+      const bool ends_with_digit = !path.empty() && path.back() >= '0' && path.back() <= '9';
+      if (mount.source.empty() ? ends_with_digit : path.ends_with(mount.source.view()))
+        return mount;
+      continue;
+    }
     if (same == path.size() || path[same] == '/' || mount.kind == Mount::kHidden) return mount;
   }
   return kOfMachine;

@@ -65,6 +65,7 @@ class Isolation {
   void Kill();
 
   [[nodiscard]] NamespaceKind namespaces() const { return sandbox_.namespaces; }
+  [[nodiscard]] pid_t keeper() const { return sandbox_.keeper; }
 
  private:
   explicit Isolation(int control) : control_(control) {}

@@ -26,6 +26,7 @@
 #include "sim/world/corosync/build_tree.h"
 #include "sim/world/corosync/local/daemon.h"
 #include "sim/world/sandbox/sandbox.h"
+#include "tools/commands/core/memory_limit_option.h"
 #include "tools/commands/core/target/machine_limits.h"
 #include "tools/commands/core/target/own_command.h"
 #include "tools/commands/core/writable_option.h"
@@ -114,6 +115,7 @@ void AddTargetOptions(CommandLine& command, TargetOptions& options) {
       "--real-time", options.real_time,
       "Run the service on the real clock, for services that cannot run in virtual time");
   AddWritableOption(command);
+  AddMemoryLimitOption(command);
 }
 
 namespace {
@@ -269,6 +271,7 @@ TargetSpec SpecOf(const TestSetup& setup, std::string worker, Transport transpor
 
 ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
   if (auto checked = CheckWritable(); !checked) return Error(checked.error());
+  if (const auto limit = MemoryLimit(); !limit) return Error(limit.error());
   if (auto enough = CheckLimits(); !enough) return Error(enough.error());
   TargetOptions options = given;
   if (options.served) {
