@@ -25,6 +25,20 @@ cc_binary(
 )
 
 sh_test(
+    name = "like_pytest_test",
+    size = "small",
+    srcs = ["like_pytest_test.sh"],
+    data = [
+        "like_pytest.py",
+        "pytest_cmapsim.py",
+        ":libcmapsim_test.so",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
+    ],
+    tags = NO_SANITIZER,
+)
+
+sh_test(
     name = "bindings_test",
     size = "small",
     srcs = ["bindings_test.sh"],

@@ -40,6 +40,15 @@ def test_much_memory_is_no_leak(cmapsim):
     pytest.kept = [str(number) for number in range(100_000)]
 
 
+def test_garbage_is_no_leak(cmapsim):
+    class Owner:
+        def __del__(self):
+            os.close(self.descriptor)
+
+    owner = Owner()
+    owner.descriptor, owner.itself = os.eventfd(0), owner
+
+
 def test_a_cluster_changes(cmapsim):
     cmapsim.reload({"totem.token": "uint32:5000"})
     cmapsim.join_node(2)

@@ -8,15 +8,19 @@ Load it with `-p pytest_cmapsim`. Such a test and its fixtures run in a forked p
 time. docs/guides/python_and_rust.md is the guide.
 """
 
+import contextlib
 import ctypes
+import gc
 import json
 import os
 import sys
 import time
 import traceback
+import warnings
 from ctypes import c_char_p, c_int, c_int64, c_size_t, c_uint32, c_void_p
+from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Callable, Mapping, Optional
+from typing import Any, Callable, Iterator, Mapping, Optional
 
 import pytest
 from _pytest.runner import runtestprotocol
@@ -172,51 +176,169 @@ def _has_raised(report: pytest.TestReport) -> bool:
     return report.failed and not str(report.longrepr).startswith("[XPASS(strict)]")
 
 
+def _is_of_phase(report: pytest.TestReport) -> bool:
+    """The report of a subtest has a class of its own."""
+    return type(report) is pytest.TestReport
+
+
+def _send(kind: str, *fields: Any) -> None:
+    """Passes a record to the test program at once, so that it survives a crash."""
+    line = json.dumps([kind, *fields], default=repr) + "\n"
+    _call("note", _NOTE_LOG, line, c_size_t(len(line)))
+
+
+@contextlib.contextmanager
+def _sending_reports(config: pytest.Config) -> Iterator[list[pytest.TestReport]]:
+    """Sends each report, including those of subtests, instead of passing it to the plugins."""
+    manager: Any = config.pluginmanager
+    call_hook = manager._inner_hookexec
+    reports: list[pytest.TestReport] = []
+
+    def call_or_send(name: str, implementations: Any, arguments: Any, first_result: bool) -> Any:
+        if name != "pytest_runtest_logreport":
+            return call_hook(name, implementations, arguments, first_result)
+        report = arguments["report"]
+        # In this hook, pytest 9 fails a test whose subtests have failed in this process.
+        config.hook.pytest_report_teststatus(report=report, config=config)
+        reports.append(report)
+        _send("report", config.hook.pytest_report_to_serializable(config=config, report=report))
+        return []
+
+    manager._inner_hookexec = call_or_send
+    try:
+        yield reports
+    finally:
+        manager._inner_hookexec = call_hook
+
+
+@contextlib.contextmanager
+def _sending_warnings() -> Iterator[None]:
+    def send(message: object, category: type, filename: str, lineno: int, *_others: object) -> None:
+        _send("warning", str(message), category.__module__, category.__name__, filename, lineno)
+
+    show, warnings.showwarning = warnings.showwarning, send  # type: ignore[assignment]
+    try:
+        yield
+    finally:
+        warnings.showwarning = show
+
+
+@contextlib.contextmanager
+def _without_inherited_teardowns(session: pytest.Session) -> Iterator[None]:
+    """The test uses the fixtures that exist already, but only the test program tears them down."""
+    state = session._setupstate
+    stack = state.stack
+    definitions = [each for same in session._fixturemanager._arg2fixturedefs.values() for each in same]
+    inherited = [(each, each.cached_result, each._finalizers) for each in definitions if each.cached_result]
+    state.stack = {node: ([], error) for node, (_, error) in stack.items()}
+    for definition, _, _ in inherited:
+        definition._finalizers = []
+    try:
+        yield
+    finally:  # with CMAPSIM_NO_FORK, this process is the test program
+        state.stack = stack
+        for definition, result, finalizers in inherited:
+            definition.cached_result, definition._finalizers = result, finalizers
+
+
 def _run_in_world(item: pytest.Item) -> None:
-    """Runs the three phases of the test, and leaves their reports for the test program."""
+    """Runs the three phases of the test, and tears down all fixtures that they have created."""
     global _is_in_world
     _is_in_world = True
-    # Tear down only what this process has set up.
-    inherited = list(item.session._setupstate.stack)
-    reports = runtestprotocol(item, log=False, nextitem=inherited[-1] if inherited else None)
-    serialize = item.config.hook.pytest_report_to_serializable
-    text = json.dumps([serialize(config=item.config, report=each) for each in reports], default=repr)
-    _call("note", _NOTE_LOG, text, c_size_t(len(text)))
+    session = item.session
+    is_cut_short = False
+    gc.freeze()  # so that the collection below visits only the test's own objects
+    with _sending_reports(item.config) as reports, _sending_warnings(), _without_inherited_teardowns(session):
+        try:
+            runtestprotocol(item, nextitem=None)
+        except (pytest.exit.Exception, KeyboardInterrupt) as end:
+            is_cut_short = True
+            _send(*(("interrupt",) if isinstance(end, KeyboardInterrupt) else ("exit", end.msg, end.returncode)))
+            session._setupstate.teardown_exact(None)
+        gc.collect()  # an object in a cycle may own a connection, which is then no leak
+    gc.unfreeze()
+    _send("stop", session.shouldstop, session.shouldfail)
     # A test that has ended early is not checked for leaks, or for faults that it did not reach.
     if any(map(_has_raised, reports)):
         _call("report", _FAILED, "", 0, "")
-    elif any(each.skipped for each in reports):
+    elif is_cut_short or any(each.skipped for each in filter(_is_of_phase, reports)):
         _call("report", _SKIPPED, "", 0, "")
 
 
-def _reports_of_world(item: pytest.Item) -> list[pytest.TestReport]:
+@dataclass
+class _Outcome:
+    """What a test has sent from its world, and cmapsim's own verdict."""
+
+    passed: bool
+    message: str
+    reports: list[pytest.TestReport] = field(default_factory=list)
+    end_of_session: Optional[BaseException] = None
+
+    def receive(self, item: pytest.Item, kind: str, *fields: Any) -> None:
+        if kind == "report":
+            report = item.config.hook.pytest_report_from_serializable(config=item.config, data=fields[0])
+            if isinstance(report.longrepr, list):  # the place of a skip was a tuple
+                report.longrepr = tuple(report.longrepr)
+            self.reports.append(report)
+        elif kind == "warning":
+            text, module, name, filename, lineno = fields
+            category = getattr(sys.modules.get(module), name, None) or type(name, (Warning,), {})
+            warnings.showwarning(text, category, filename, lineno)
+        elif kind == "stop":
+            item.session.shouldstop = item.session.shouldstop or fields[0]
+            item.session.shouldfail = item.session.shouldfail or fields[1]
+        else:
+            self.end_of_session = pytest.exit.Exception(*fields) if kind == "exit" else KeyboardInterrupt()
+
+
+def _outcome_in_world(item: pytest.Item) -> _Outcome:
     global _is_in_world
     body = _failing_on_exception(lambda: _run_in_world(item))
     result = _call("run", item.nodeid, body, None, returns=ctypes.POINTER(_Result)).contents
     _is_in_world = False  # CMAPSIM_NO_FORK runs the test in this process
-    message = result.message.decode(errors="replace").strip()
-    try:
-        noted = json.loads(_call("noted", _NOTE_LOG, ctypes.byref(c_size_t()), returns=c_char_p) or "[]")
-    except ValueError:
-        noted, message = [], "The reports of this test exceed 1 MiB; print less, or use --capture=no.\n" + message
-    restore = item.config.hook.pytest_report_from_serializable
-    reports = [restore(config=item.config, data=each) for each in noted]
-    for report in reports:
+    outcome = _Outcome(bool(result.passed), result.message.decode(errors="replace").strip())
+    for line in _call("noted", _NOTE_LOG, ctypes.byref(c_size_t()), returns=c_char_p).splitlines():
+        try:
+            record = json.loads(line)
+        except ValueError:
+            advice = "The reports of this test exceed 1 MiB; print less, or use --capture=no.\n"
+            outcome.passed, outcome.message = False, advice + outcome.message
+            break
+        outcome.receive(item, *record)
+    return outcome
+
+
+def _complete_reports(item: pytest.Item, outcome: _Outcome) -> list[pytest.TestReport]:
+    """Adds what only cmapsim has seen: a deadlock, a crash, a leak or an unreached fault."""
+    phases = {each.when: each for each in filter(_is_of_phase, outcome.reports)}
+    for report in outcome.reports:
         if report.failed:
-            report.sections.append(("cmapsim", message))
-        elif isinstance(report.longrepr, list):  # the place of a skip was a tuple
-            report.longrepr = tuple(report.longrepr)
-    if any(map(_has_raised, reports)) or (reports and result.passed):
-        return reports
-    # Only cmapsim has seen the failure: a deadlock, a crash, a leak or an unreached fault.
-    failure = pytest.CallInfo.from_call(lambda: pytest.fail(message, pytrace=False), "call")
-    item.stash[xfailed_key] = evaluate_xfail_marks(item)
-    failed = item.ihook.pytest_runtest_makereport(item=item, call=failure)
-    if reports:
-        return [reports[0], failed, reports[-1]]
-    passed = [pytest.CallInfo.from_call(lambda: None, when) for when in ("setup", "teardown")]
-    setup, teardown = (pytest.TestReport.from_item_and_call(item, each) for each in passed)
-    return [setup, failed, teardown]
+            report.sections.append(("cmapsim", outcome.message))
+    if outcome.end_of_session or (phases and outcome.passed):
+        return outcome.reports
+    if not any(map(_has_raised, outcome.reports)) or "teardown" not in phases:
+        # A crash after a failed assertion is an error of the teardown.
+        when = "teardown" if any(map(_has_raised, phases.values())) else "call"
+        failure = pytest.CallInfo.from_call(lambda: pytest.fail(outcome.message, pytrace=False), when)
+        item.stash[xfailed_key] = evaluate_xfail_marks(item)
+        phases[when] = item.ihook.pytest_runtest_makereport(item=item, call=failure)
+    for when in ("setup", "teardown"):
+        nothing = pytest.CallInfo.from_call(lambda: None, when)
+        phases.setdefault(when, pytest.TestReport.from_item_and_call(item, nothing))
+    subtests = [each for each in outcome.reports if not _is_of_phase(each)]
+    return [phases["setup"], *subtests, *(phases[when] for when in ("call", "teardown") if when in phases)]
+
+
+def _tear_down_inherited(item: pytest.Item, nextitem: Optional[pytest.Item]) -> pytest.TestReport:
+    """Tears down the fixtures of ordinary tests that the next test does not need."""
+    capture = item.config.pluginmanager.getplugin("capturemanager")
+    with capture.item_capture("teardown", item) if capture else contextlib.nullcontext():
+        call = pytest.CallInfo.from_call(
+            lambda: item.session._setupstate.teardown_exact(nextitem),
+            "teardown",
+            reraise=(pytest.exit.Exception, KeyboardInterrupt),
+        )
+    return pytest.TestReport.from_item_and_call(item, call)
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -225,10 +347,17 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: Optional[pytest.Item]) 
         return None
     item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
     begin = time.monotonic()
-    reports = _reports_of_world(item)
-    for report in reports:
-        report.duration = time.monotonic() - begin if report.when == "call" else 0  # not virtual
+    outcome = _outcome_in_world(item)
+    for report in _complete_reports(item, outcome):
+        # Durations are real, not virtual.
+        report.duration = time.monotonic() - begin if report.when == "call" and _is_of_phase(report) else 0
+        if report.when == "teardown":
+            inherited = _tear_down_inherited(item, nextitem)
+            report.sections += inherited.sections
+            if inherited.failed and not report.failed:
+                report.outcome, report.longrepr = inherited.outcome, inherited.longrepr
         item.ihook.pytest_runtest_logreport(report=report)
-    item.session._setupstate.teardown_exact(nextitem)
+    if outcome.end_of_session:
+        raise outcome.end_of_session
     item.ihook.pytest_runtest_logfinish(nodeid=item.nodeid, location=item.location)
     return True
