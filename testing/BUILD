@@ -235,10 +235,10 @@ filegroup(
     srcs = [":cmapsim_test"],
 )
 
-sh_test(
-    name = "frameworks_test",
+[sh_test(
+    name = name,
     size = "small",
-    srcs = ["tests/frameworks_test.sh"],
+    srcs = ["tests/{}.sh".format(name)],
     data = glob(["tests/frameworks/*"]) + [
         ":library_file",
         "//testing/include:header_files",
@@ -246,7 +246,10 @@ sh_test(
         "//tools/tests:run_testing.sh",
     ],
     tags = NO_SANITIZER,
-)
+) for name in [
+    "frameworks_test",
+    "like_gtest_test",
+]]
 
 sh_test(
     name = "limits_test",

@@ -27,6 +27,7 @@
 #include <cmapsim/gtest_adapter.hpp>
 #include <cmapsim/test.hpp>
 #include <functional>
+#include <memory>
 #include <string>
 
 namespace cmapsim {
@@ -65,11 +66,26 @@ class SuiteOf : public ::testing::Test {
   }
 };
 
+// Test::Run calls SetUp, the body and TearDown, and handles their failures and exceptions. It is
+// private, but an explicit instantiation may name it.
+namespace {
+struct RunOfTest {
+  friend void RunAsGoogleTestDoes(RunOfTest, ::testing::Test& test);
+};
+template <void (::testing::Test::*kRun)()>
+struct DefinesRunOfTest {
+  friend void RunAsGoogleTestDoes(RunOfTest, ::testing::Test& test) { (test.*kRun)(); }
+};
+template struct DefinesRunOfTest<&::testing::Test::Run>;
+
+// Has the life cycle of GoogleTest's TestInfo::Run.
 template <typename Test>
 void RunFixture() {
-  Test test;
-  test.RunAll();
+  const std::unique_ptr<::testing::Test> test(new Test);
+  if (!::testing::Test::HasFatalFailure() && !::testing::Test::IsSkipped())
+    RunAsGoogleTestDoes(RunOfTest(), *test);
 }
+}  // namespace
 
 }  // namespace internal
 
@@ -127,14 +143,6 @@ class TestWithParamOf : public ::testing::TestWithParam<typename Fixture::ParamT
 
 #define CMAPSIM_BODY_CLASS_(fixture, name) \
   class fixture##_##name##_CmapsimBody : public fixture { \
-   public: \
-    void RunAll() { \
-      SetUp(); \
-      if (!HasFatalFailure() && !IsSkipped()) TestBody(); \
-      TearDown(); \
-    } \
- \
-   private: \
     void TestBody() override; \
   }
 

@@ -13,8 +13,11 @@
     !defined(CMAPSIM_GTEST_ADAPTER_HPP)
 #define CMAPSIM_GTEST_ADAPTER_HPP
 
+#include <algorithm>
 #include <cmapsim/body.hpp>
 #include <cstdlib>
+#include <new>
+#include <type_traits>
 #include <vector>
 
 // NOLINTBEGIN(bugprone-forward-declaration-namespace)
@@ -59,12 +62,16 @@ class GoogleTestAdapter : public Listener {
     return *one;
   }
 
-  // Keeps the body's process from printing its failures, because the test program prints them.
+  // Removes all other listeners from the body's process, because the test program passes each failure
+  // to them. They cannot be enumerated, so their list is replaced. Its old bytes are kept, or
+  // LeakSanitizer would report them.
   static void Silence() {
     if (std::getenv("CMAPSIM_NO_FORK") != nullptr) return;  // this is the test program
     auto& all = UnitTest::GetInstance()->listeners();
-    delete all.Release(all.default_result_printer());
-    delete all.Release(all.default_xml_generator());
+    using Listeners = typename std::remove_reference<decltype(all)>::type;
+    alignas(Listeners) static volatile char kept[sizeof all];
+    std::copy_n(reinterpret_cast<const char*>(&all), sizeof all, kept);
+    (new (&all) Listeners)->Append(&Get());
   }
 
   static void Add(const std::vector<Failure>& failures) {
