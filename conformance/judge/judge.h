@@ -104,6 +104,8 @@ struct JudgeOptions {
   bool is_driver = false;
   // The user's own service answered. It need not treat corosync's own keys as corosync does.
   bool is_other_service = false;
+  // The version of the real corosync that answered. Empty: unknown.
+  std::string_view daemon_version = {};
   // The target's known departures. They decide what counts as the effect of a failed system call
   // (aftermath.h). Null: those of corosync.
   const Expectations* known = nullptr;

@@ -29,7 +29,7 @@ TEST(ExplainTest, AClauseHasItsPageLevelPropertiesAndExpectations) {
       ExplanationOfClause("cmap_dispatch.one"),
       {"cmap_dispatch.one\n", "page: cmap_dispatch(3)\n", "place: DESCRIPTION, CS_DISPATCH_ONE\n",
        "level: must\n", "dispatch/one/deleted: ONE after a tracker was deleted\n",
-       "corosync 3.0.0 to 3.1.10, all pending events belong to deleted trackers: "
+       "corosync 3.0.0 to 3.2.0, all pending events belong to deleted trackers: "
        "CS_ERR_BAD_HANDLE, 0",
        "evidence: fixtures/plans/expectations/one-deleted-tracker.yaml\n",
        "  shows: shm, socket, live shm, live socket\n"});

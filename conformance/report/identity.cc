@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "conformance/spec/releases/known_releases.h"
+
 namespace cmapsim {
 inline namespace report {
 namespace {
@@ -26,6 +28,10 @@ std::string FormatIdentity(const Identity& identity) {
     text += fmt::format("{:<{}}  {:<{}}  sha256 {:<{}}  {}\n", file.role, role,
                         file.version.empty() ? "unknown" : file.version, version,
                         file.sha256.substr(0, kDigits), kDigits, file.path);
+  }
+  for (const std::string_view tested : {"libcmap", "corosync"}) {
+    if (const FileIdentity* const file = identity.Find(tested))
+      text += NoteOnNewerVersion(tested, file->version);
   }
   text += fmt::format("cmapsim {}{}, {}\n", identity.version,
                       identity.commit.empty() ? "" : " (" + identity.commit + ")", identity.kernel);

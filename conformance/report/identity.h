@@ -55,7 +55,8 @@ struct Identity {
   }
 };
 
-// One line for each file, one for cmapsim and the kernel, one for the command.
+// One line for each file, one for cmapsim and the kernel, one for the command. Further lines
+// say if libcmap or corosync is newer than the known releases.
 [[nodiscard]] std::string FormatIdentity(const Identity& identity);
 
 }  // namespace report

@@ -34,13 +34,13 @@ void AddLostService(const Plan& plan, const LostDaemons& lost, bool in_world,
     observations.push_back(JudgeLostService(plan, how));
 }
 
-JudgeOptions JudgeOptionsOf(const TargetInfo& target, const CaseOptions& options,
-                            const ObservationJudge& observation_judge) {
-  return {.live = options.generate.live,
-          .in_world = options.generate.in_world,
+JudgeOptions JudgeOptionsOf(const TargetInfo& target, const Expectations& known) {
+  return {.live = target.live(),
+          .in_world = target.in_world(),
           .is_driver = target.is_driver,
           .is_other_service = target.is_other_service(),
-          .known = &observation_judge.expectations()};
+          .daemon_version = target.daemon_version,
+          .known = &known};
 }
 
 std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
@@ -68,7 +68,7 @@ std::optional<int64_t> BlocksWithoutFaults(Target& target, const Plan& plan) {
 ErrorOr<JudgedCase> RunCase(Target& target, const Plan& plan, TraceLevel level,
                             const CaseOptions& options, const ObservationJudge& observation_judge) {
   const GenerateOptions& where = options.generate;
-  JudgeOptions judging = JudgeOptionsOf(target.info(), options, observation_judge);
+  JudgeOptions judging = JudgeOptionsOf(target.info(), observation_judge.expectations());
   judging.blocks_without_faults = BlocksWithoutFaults(target, plan);
   const auto trace = target.Run(plan, level);
   if (!trace && target.unprepared().empty()) return Error(trace.error());

@@ -21,9 +21,9 @@ struct JudgedCase {
   std::string unprepared;  // why the case did not run; empty: it did
 };
 
-// Returns the options with which the judge must judge the cases of this search.
-[[nodiscard]] JudgeOptions JudgeOptionsOf(const TargetInfo& target, const CaseOptions& options,
-                                          const ObservationJudge& observation_judge);
+// Returns the options with which the judge must judge the runs of this target. Both arguments must
+// outlive them.
+[[nodiscard]] JudgeOptions JudgeOptionsOf(const TargetInfo& target, const Expectations& known);
 
 // Runs the plan on a simulated target without its faults, and returns how many heap blocks it
 // leaves. Nothing: no allocation fails in the plan, or it does not finish.

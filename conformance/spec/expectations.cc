@@ -7,6 +7,7 @@
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/earlier/situation_sentences.h"
 #include "conformance/spec/embedded.h"
+#include "conformance/spec/releases/known_releases.h"
 #include "conformance/spec/versions.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/match/glob.h"
@@ -279,7 +280,9 @@ bool Expectation::Accepts(std::string_view outcome) const {
 
 bool Expectation::IsRequiredOf(const TestedVersions& build) const {
   if (versions.empty() && libqb.empty()) return false;
-  return (versions.empty() || IncludesVersion(versions, build.corosync)) &&
+  // A user's file may know of later releases than cmapsim does.
+  const std::string_view version = is_shipped ? JudgedVersion(build.corosync) : build.corosync;
+  return (versions.empty() || IncludesVersion(versions, version)) &&
          (libqb.empty() || IncludesVersion(libqb, build.libqb));
 }
 

@@ -190,7 +190,7 @@ TEST(ExpectationsTest, CorosyncsAreCompiledIn) {
   EXPECT_TRUE(corosync.compatible);
   EXPECT_NE(corosync.Find("cmap_dispatch.one", SituationId::kOnlyDeletedTrackers), nullptr);
   for (const Expectation& e : corosync.list()) {
-    const std::string versions = e.calls.empty() ? "3.0.0..3.1.10" : "3.1.7";
+    const std::string versions = e.calls.empty() ? "3.0.0..3.2.0" : "3.1.7";
     EXPECT_EQ(e.versions, std::vector{versions}) << e.clause;
     EXPECT_FALSE(e.accept.empty()) << e.clause;
   }

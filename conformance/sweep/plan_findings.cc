@@ -55,14 +55,9 @@ PlanJudge::PlanJudge(Target& target, const Expectations& expectations)
 void PlanJudge::JudgeClauses(const Plan& plan, std::vector<PlanFinding>& unknown,
                              std::vector<PlanFinding>& known) const {
   const bool too_long = IsTooLong(trace_);
-  for (const Observation& seen :
-       cmapsim::Judge(plan, trace_,
-                      {.live = live_,
-                      .in_world = target_.info().in_world(),
-                      .is_driver = target_.info().is_driver,
-                      .is_other_service = target_.info().is_other_service(),
-                      .known = &observation_judge_.expectations(),
-                      .blocks_without_faults = BlocksWithoutFaults(target_, plan)})) {
+  JudgeOptions judging = JudgeOptionsOf(target_.info(), observation_judge_.expectations());
+  judging.blocks_without_faults = BlocksWithoutFaults(target_, plan);
+  for (const Observation& seen : cmapsim::Judge(plan, trace_, judging)) {
     if (too_long && seen.outcome == EndingName(EndingKind::kLimit)) continue;
     PlanFinding finding = {{NameOf(seen), seen.detail}, std::string(seen.clause)};
     const bool fails = observation_judge_.Fails(observation_judge_.Of(seen));

@@ -50,6 +50,7 @@ struct TargetInfo {
   bool real_time = false;
   // The library has started a thread while it was loaded. No case schedules that thread.
   bool starts_threads = false;
+  std::string daemon_version = {};  // of a real corosync; empty: there is none
 
   // Tells whether plans run beside a service in its own process.
   [[nodiscard]] bool live() const { return service != "sim"; }

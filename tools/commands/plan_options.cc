@@ -6,6 +6,7 @@
 
 #include "conformance/cluster/plan/plan_text.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/spec/releases/known_releases.h"
 #include "conformance/targets/simulated/simulated_target.h"
 #include "conformance/written/written_plans.h"
 #include "sim/plan/yaml/key_listing.h"
@@ -54,7 +55,14 @@ ErrorOr<void> CheckLibcmapFaults(const Plan& plan, const std::string& file) {
 ErrorOr<std::string> InstalledCorosyncVersion() {
   const auto daemon = FindCorosync();
   if (!daemon) return Error("corosync is not installed");
-  return CorosyncVersion(*daemon);
+  const auto version = CorosyncVersion(*daemon);
+  if (!version) return version;
+  const std::string judged(JudgedVersion(*version));
+  if (judged != *version) {
+    Inform("cmapsim: note: the installed corosync " + *version + " is newer than " + judged +
+           ", the newest known release, so that release is simulated");
+  }
+  return judged;
 }
 
 }  // namespace
@@ -73,11 +81,16 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
 ErrorOr<Plan> ReadPlan(const std::string& path, std::vector<std::string>* notes) {
   const auto text = ReadPlanFile(path);
   if (!text) return Error("plan " + path + ": " + text.error());
-  auto plan = ParsePlan(*text, path, InstalledCorosyncVersion);
-  for (const std::string& note : NotesOnKeyListing(*text, path))
+  return PlanOfText(*text, path, notes);
+}
+
+ErrorOr<Plan> PlanOfText(const std::string& text, const std::string& path,
+                         std::vector<std::string>* notes) {
+  auto plan = ParsePlan(text, path, InstalledCorosyncVersion);
+  for (const std::string& note : NotesOnKeyListing(text, path))
     notes != nullptr ? notes->push_back(note) : Inform("cmapsim: note: " + note);
   if (plan) return CheckLibcmapFaults(*plan, path).map([&] { return std::move(*plan); });
-  if (!IsClusterPlan(*text)) return plan;
+  if (!IsClusterPlan(text)) return plan;
   return Error(path + ": this is a cluster plan; use `cmapsim cluster` or --cluster");
 }
 

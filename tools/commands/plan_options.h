@@ -39,6 +39,9 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 // the file are printed, unless `notes` takes them.
 [[nodiscard]] ErrorOr<Plan> ReadPlan(const std::string& path,
                                      std::vector<std::string>* notes = nullptr);
+// The same for the text of a file that has been read.
+[[nodiscard]] ErrorOr<Plan> PlanOfText(const std::string& text, const std::string& path,
+                                       std::vector<std::string>* notes = nullptr);
 
 // Reads a plan for a program. It may only have steps of others, because the program is the client.
 [[nodiscard]] ErrorOr<Plan> ReadProgramPlan(const std::string& path,

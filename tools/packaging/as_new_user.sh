@@ -31,6 +31,8 @@ lacks=
 [[ $place != no-namespaces ]] || lacks='namespaces'
 try '' check --service=corosync --cases=20 --clause='cmap_get.*'
 try "$lacks" check --service=corosync --cases=5 --clause='cmap_get.*' --transport=socket --real-time
+# The only test of a real corosync of another release.
+[[ $place != debian-13 ]] || try '' check --service=corosync --transport=shm --cases=300
 try '' run --corosync --trace=run.trace -- sh -c 'corosync-quorumtool -s'
 
 plans=("$documents"/fixtures/clusters/{*,pacemaker/fence-delay}.yaml)

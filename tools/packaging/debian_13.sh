@@ -1,15 +1,18 @@
 #!/usr/bin/env bash
-# Functions for scripts that try cmapsim in a root of Debian 13. They need root.
+# Functions for scripts that try cmapsim in a root of Debian 13 or later. They need root.
 # shellcheck disable=SC2016,SC2034 # the inner shell expands its text; as_root_there is for callers
 
-# make_debian_13 ROOT SHARED PACKAGE,...: makes the root from this machine's sources of apt. The
+make_debian_13() { make_debian trixie "$@"; }
+
+# make_debian SUITE ROOT SHARED PACKAGE,...: makes the root from this machine's sources of apt. The
 # words of as_root_there then run a command in it, where the directory SHARED has the same path.
-make_debian_13() {
-  local mirror
+make_debian() {
+  local mirror suite=$1
+  shift
   mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | head -n 1)
   [[ -n $mirror ]] || { echo 'apt has no Debian mirror configured'; return 1; }
   mmdebstrap --quiet --variant=apt --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/doc/*' \
-    --include="$3" trixie "$1" "$mirror" || return
+    --include="$3" "$suite" "$1" "$mirror" || return
   mkdir -p "$1$2"
   # A process that chroot has moved may make no user namespace.
   as_root_there=(unshare --mount sh -ec 'shared=$1; shift

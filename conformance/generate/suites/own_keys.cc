@@ -1,9 +1,13 @@
 // Tests corosync's own keys (cmap_keys(7)): what it derives from a client's changes, what it
 // refuses, and whom it admits. Each key is read before and after, because a library may cache it.
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "conformance/generate/suites/registry.h"
 #include "conformance/spec/keys/read_only_keys.h"
+#include "sim/core/lists.h"
+#include "sim/plan/corosync/releases.h"
 
 namespace cmapsim {
 inline namespace generate {
@@ -128,7 +132,10 @@ void SetOrdinaryKey(Script& s, const std::string& key) {
 // return the keys that were read.
 void TryChangingReadOnlyKeys(Script& s) {
   s.Connect();
-  for (const std::string_view name : kAlwaysReadOnly) {
+  std::vector<std::string_view> names(kAlwaysReadOnly.begin(), kAlwaysReadOnly.end());
+  // The judge knows which of these the daemon's release protects.
+  for (const ReleaseRow& release : ReleaseTable()) AddIfNew(release.fixed_key, names);
+  for (const std::string_view name : names) {
     const bool is_prefix = name.ends_with('.');
     TryRefusedChanges(s, std::string(name) + (is_prefix ? "new" : ""));
     const std::string near = std::string(name.substr(0, name.size() - (is_prefix ? 1 : 0))) + "_x";

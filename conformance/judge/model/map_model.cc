@@ -7,7 +7,9 @@
 
 #include "conformance/judge/trace_lines.h"
 #include "conformance/spec/part_words.h"
+#include "conformance/spec/releases/known_releases.h"
 #include "sim/core/text.h"
+#include "sim/plan/corosync/releases.h"
 #include "sim/plan/operations.h"
 
 namespace cmapsim {
@@ -91,8 +93,12 @@ bool GetShows(const Step& get, const TraceEvent& outputs, const HeldValue& held)
          (!(shortcut || get.buffer_size) || outputs.Field("value") == ShownByGet(get, held));
 }
 
-MapModel::MapModel(const Plan& plan, bool live, bool is_other_service)
-    : plan_(&plan), live_(live), is_other_service_(is_other_service) {
+MapModel::MapModel(const Plan& plan, bool live, bool is_other_service,
+                   std::string_view daemon_version)
+    : plan_(&plan),
+      live_(live),
+      is_other_service_(is_other_service),
+      fixed_key_(live ? FixedKeyOfVersion(daemon_version) : RowOf(plan.corosync).fixed_key) {
   std::set<std::string> read_only;
   if (plan.keys) {
     for (const FirstKey& first : *plan.keys) {
@@ -149,6 +155,8 @@ RefusalReason MapModel::RefusalOf(const Step& step) const {
   if (LacksArgument(step)) return RefusalReason::kNull;
   const std::string& key = *step.key;
   if (IsReadOnly(key)) return RefusalReason::kReadOnly;
+  // A distribution may have taken the key's protection from another release.
+  if (live_ && IsServiceKey(key) && IsFixedInSomeRelease(key)) return RefusalReason::kUnknown;
   if (sets && !KeyLengthFits(key)) return RefusalReason::kLength;
   if (sets && !KeyCharactersFit(key)) return RefusalReason::kCharacters;
   if (sets && !ValueFits(*step.value)) return RefusalReason::kValue;

@@ -117,7 +117,9 @@ class MapModel {
 
   // The plan must outlive the model. `live`: a real daemon also has keys of its own.
   // `is_other_service`: the service is not corosync, so other keys may be read-only.
-  MapModel(const Plan& plan, bool live, bool is_other_service = false);
+  // `daemon_version`: that of a real corosync; empty: unknown.
+  MapModel(const Plan& plan, bool live, bool is_other_service = false,
+           std::string_view daemon_version = {});
   auto operator<=>(const MapModel&) const = default;
 
   // Restores the plan's first keys, as a restart of the service does.
@@ -125,8 +127,8 @@ class MapModel {
 
   [[nodiscard]] const Entry& Find(const std::string& key) const;
   [[nodiscard]] bool IsReadOnly(const std::string& key) const {
-    return read_only_->contains(key) ||
-           (!is_other_service_ && IsServiceKey(key) && IsAlwaysReadOnly(key));
+    return read_only_->contains(key) || (!is_other_service_ && IsServiceKey(key) &&
+                                         (key == fixed_key_ || IsAlwaysReadOnly(key)));
   }
   // Tells whether the key may be the service's own. Then the plan does not show whether the key
   // exists, or whether it may be changed.
@@ -156,6 +158,7 @@ class MapModel {
   const Plan* plan_;
   bool live_;
   bool is_other_service_;
+  std::string_view fixed_key_;  // ReleaseRow::fixed_key; empty: unknown
   std::shared_ptr<const std::set<std::string>> read_only_;
   // A key without an entry is absent, or unknown if it may be the service's own.
   std::map<std::string, Entry> entries_;

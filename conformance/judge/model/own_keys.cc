@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "conformance/spec/clause_ids.h"
+#include "conformance/spec/releases/known_releases.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
@@ -51,7 +52,8 @@ bool DisturbsOwnKeys(const Step* step) {
 bool CausesReaction(const Step& step) {
   if (!step.key || !ChangesKey(step.op)) return false;
   return step.key == kForceGather ||
-         (step.key->starts_with(kTotem) && !IsAlwaysReadOnly(*step.key));
+         (step.key->starts_with(kTotem) && !IsAlwaysReadOnly(*step.key) &&
+          !IsFixedInSomeRelease(*step.key));
 }
 
 std::optional<bool> IsAdmitted(const Step& step, const MapModel& map) {

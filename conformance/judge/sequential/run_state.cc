@@ -13,7 +13,7 @@ RunState::RunState(const Plan& plan, const PlanSteps& steps, const JudgeOptions&
       steps(steps),
       assumed(assumed),
       service(options.live ? 2 * kSecond : 0),
-      map(plan, options.live, options.is_other_service),
+      map(plan, options.live, options.is_other_service, options.daemon_version),
       own_keys(plan, !options.is_other_service && (!options.live || options.in_world)),
       delivery(plan, options.live, service, trackers),
       lost(delivery) {}

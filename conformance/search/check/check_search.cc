@@ -149,8 +149,8 @@ WrittenCaseOptions CheckSearch::OptionsOfWritten() const {
   // A driver runs only a share of the plans, because each plan needs a new world.
   if (check_.info.is_driver) written.share = check_.options.enumerated_share;
   written.findings = [this](const Plan& plan, std::string_view trace, const LostDaemons& lost) {
-    std::vector<Observation> seen = check_.options.judge(
-        plan, trace, JudgeOptionsOf(check_.info, check_.options, check_.judge));
+    std::vector<Observation> seen =
+        check_.options.judge(plan, trace, JudgeOptionsOf(check_.info, check_.judge.expectations()));
     AddLostService(plan, lost, check_.options.generate.in_world, check_.judge, seen);
     std::erase_if(seen, [this](const Observation& one) {
       return one.conformity != Conformity::kDeparts ||

@@ -1,4 +1,5 @@
-// The keys that clients may not change in any version of corosync 3.
+// The keys that clients may not change in any version of corosync 3. Each release protects one
+// more (conformance/spec/releases/known_releases.h).
 #pragma once
 
 #include <algorithm>
@@ -26,7 +27,6 @@ inline constexpr auto kAlwaysReadOnly =
                                      "totem.ip_version",
                                      "totem.netmtu",
                                      "totem.nodeid",
-                                     "totem.rrp_mode",
                                      "totem.secauth",
                                      "totem.threads",
                                      "totem.transport",

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/text.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -71,6 +72,8 @@ ErrorOr<std::unique_ptr<LiveTarget>> LiveTarget::Open(const TargetSpec& spec, bo
                                                       : "live",
                            said);
   info.service = spec.service;
+  if (std::string_view first = said; TakeTo(first, " \n") == "corosync")
+    info.daemon_version = TakeTo(first, "\n");
   info.real_time = spec.real_time || is_driver;
   info.lacking_features = spec.not_offered;
   info.no_service_faults = LineOf(said, "no faults of the service");
@@ -99,13 +102,6 @@ steps:
     if (const std::string_view ready = event.Field("ready"); !ready.empty()) polls.push_back(ready);
   }
   return polls == std::vector<std::string_view>{"none", "in"};
-}
-
-std::string LiveTarget::service_version() const {
-  constexpr std::string_view kPrefix = "corosync ";
-  const std::string& said = information();
-  if (!said.starts_with(kPrefix)) return {};
-  return said.substr(kPrefix.size(), said.find('\n') - kPrefix.size());
 }
 
 }  // namespace targets

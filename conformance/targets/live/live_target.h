@@ -39,8 +39,6 @@ class LiveTarget : public WorkerTarget {
   [[nodiscard]] static ErrorOr<ProbedService> Probe(const TargetSpec& spec);
   // Runs a plan that shows whether an event comes only some time after the reply to its change.
   [[nodiscard]] bool SendsEventsLate();
-  // The daemon's version, as it prints it: "3.1.7".
-  [[nodiscard]] std::string service_version() const;
 
  private:
   using WorkerTarget::WorkerTarget;

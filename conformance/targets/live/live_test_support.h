@@ -33,9 +33,9 @@ inline ErrorOr<std::unique_ptr<LiveTarget>> OpenLiveForTest(
                                 .transport = transport,
                                 .real_time = real_time});
   if (!live) return Error("live: " + live.error());
-  if (!FindRelease((*live)->service_version())) {
+  if (!FindRelease((*live)->info().daemon_version)) {
     return Error("the simulator does not know the installed corosync " +
-                 (*live)->service_version());
+                 (*live)->info().daemon_version);
   }
   return live;
 }

@@ -78,7 +78,7 @@ TEST_P(SimMatchesLiveTest, OnEveryPropertyOfTheSuites) {
       Plan plan = GenerateCase(property, {.transport = GetParam(), .live = true}, seed,
                                int64_t{10} * (i + 1), rc::kNominalSize + 1);
       if (!HasOneOrder(plan)) continue;
-      plan.corosync = *FindRelease((*live)->service_version());
+      plan.corosync = *FindRelease((*live)->info().daemon_version);
       const std::string expected = comparable(TraceOf(*target_, plan));
       if (ChangesTreeUnderIterator(plan)) live = OpenLiveForTest(GetParam());
       ASSERT_TRUE(live.has_value()) << live.error();
@@ -103,7 +103,7 @@ TEST_P(SimMatchesLiveTest, OnRecordedPlans) {
     // cases.
     auto live = OpenLiveForTest(GetParam());
     if (!live) GTEST_SKIP() << live.error();
-    plan.corosync = *FindRelease((*live)->service_version());
+    plan.corosync = *FindRelease((*live)->info().daemon_version);
     const std::string expected = WithoutProcessName(Comparable(TraceOf(*target_, plan)));
     const auto b = (*live)->Run(plan, TraceLevel::kApi);
     ASSERT_TRUE(b.has_value()) << name << ": " << b.error();

@@ -29,6 +29,12 @@ constexpr ReleaseRow kReleases[] = {
      .reload_deletes_error = true,
      .counts_each_sent_token = true,
      .pings_follow_at_once = true},  // 29206cdf
+    {.version = "3.2.0",
+     .new_keys = kPortOfLink,
+     .fixed_key = "totem.ip_dscp",
+     .reload_deletes_error = true,
+     .counts_each_sent_token = true,
+     .pings_follow_at_once = true},
 };
 
 }  // namespace

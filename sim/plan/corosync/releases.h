@@ -4,6 +4,7 @@
 //   if (RowOf(*release).counts_each_sent_token) ...
 //
 // A plan names one with `corosync`. No other code asks for a version: it reads a member of the row.
+// The judge finds the row of a real daemon with conformance/spec/releases/known_releases.h.
 // For a new version, add an enumerator and a row; docs/development/testing.md says how to ask its
 // daemon.
 //
@@ -21,7 +22,7 @@ namespace cmapsim {
 inline namespace plan {
 
 // A simulated version. k3_1_10_24 is commit 65235a81, the 24th after 3.1.10.
-enum class CorosyncRelease : uint8_t { k3_1_7, k3_1_8, k3_1_9, k3_1_10, k3_1_10_24 };
+enum class CorosyncRelease : uint8_t { k3_1_7, k3_1_8, k3_1_9, k3_1_10, k3_1_10_24, k3_2_0 };
 
 // That of a plan which names none, on every machine. The recordings are of this one.
 inline constexpr CorosyncRelease kUsualRelease = CorosyncRelease::k3_1_7;

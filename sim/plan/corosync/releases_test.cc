@@ -10,7 +10,8 @@ namespace cmapsim {
 inline namespace plan {
 namespace {
 
-const std::string kExpectedVersions = "expected one of 3.1.7, 3.1.8, 3.1.9, 3.1.10, 3.1.10.24";
+const std::string kExpectedVersions =
+    "expected one of 3.1.7, 3.1.8, 3.1.9, 3.1.10, 3.1.10.24, 3.2.0";
 
 // The version of the plan, or its mistake.
 std::string VersionNamed(const std::string& word, InstalledVersion installed = nullptr) {
@@ -25,6 +26,7 @@ TEST(Releases, AreFoundByWhatDaemonsAndPackagesCallThemselves) {
   EXPECT_EQ(FindRelease("3.1.9"), k3_1_9);
   EXPECT_EQ(FindRelease("3.1.10"), k3_1_10);
   EXPECT_EQ(FindRelease("3.1.10.24-65235"), k3_1_10_24);
+  EXPECT_EQ(FindRelease("3.2.0-1"), k3_2_0);
   for (const char* const unknown : {"", "3.1", "3.1.6", "3.1.70", "3.1.10.12", "3.1.11"}) {
     EXPECT_EQ(FindRelease(unknown), std::nullopt) << unknown;
   }
@@ -51,6 +53,7 @@ TEST(Releases, InstalledBecomesTheVersionThatIsFound) {
   const auto plan = ParsePlan("cmapsim: 1\ncorosync: installed", "p",
                               [] { return ErrorOr<std::string>("3.1.9"); });
   EXPECT_NE(FormatPlan(*plan).find("\ncorosync: 3.1.9\n"), std::string::npos);
+  EXPECT_EQ(VersionNamed("installed", [] { return ErrorOr<std::string>("3.2.0"); }), "3.2.0");
   EXPECT_EQ(VersionNamed("installed", [] { return ErrorOr<std::string>("3.1.2"); }),
             "p:2:11: the installed corosync \"3.1.2\" is not simulated; " + kExpectedVersions);
   EXPECT_EQ(VersionNamed("installed", [] { return ErrorOr<std::string>(Error("none here")); }),

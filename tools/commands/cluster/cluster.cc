@@ -30,6 +30,7 @@
 #include "conformance/cluster/table/run/remedy_trial.h"
 #include "conformance/cluster/table/table_text.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/spec/releases/known_releases.h"
 #include "conformance/targets/replay_command.h"
 #include "sim/core/lists.h"
 #include "sim/core/sha256.h"
@@ -344,8 +345,9 @@ ErrorOr<int> ReportCounts(const SearchOptions& search, const Builds& builds, Rec
     if (const KnownDefect* const known = FindKnownDefect(CorosyncDefects(), finding.id, version))
       finding.known = known->reason;
   }
-  std::string text = fmt::format("corosync {}: {}\n{}\n", version, builds.first.daemon,
-                                 FormatClusterFindings(results));
+  std::string text =
+      fmt::format("corosync {}: {}\n{}{}\n", version, builds.first.daemon,
+                  NoteOnNewerVersion("corosync", version), FormatClusterFindings(results));
   for (const std::string& line : FormatSelectedClauses(results)) text += line + "\n";
   if (reference != nullptr) {
     text += LineOfReference(*reference) + FormatBothCounts(results, on_reference);

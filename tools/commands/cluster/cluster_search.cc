@@ -19,6 +19,7 @@
 #include "conformance/cluster/run/regressions/repeats.h"
 #include "conformance/compare/compare.h"
 #include "conformance/report/terminal/wrap.h"
+#include "conformance/spec/releases/known_releases.h"
 #include "sim/core/lists.h"
 #include "sim/core/sha256.h"
 #include "sim/world/corosync/build.h"
@@ -197,7 +198,8 @@ ErrorOr<int> SearchClusters(SearchOptions& options, const Builds& builds, const 
   }
   results.identity.command = RerunCommand(options);
   std::string text =
-      fmt::format("corosync {}: {}\n{}{}{}{}\nagain: {}\n", expected.version(), builds.first.daemon,
+      fmt::format("corosync {}: {}\n{}{}{}{}{}\nagain: {}\n", expected.version(),
+                  builds.first.daemon, NoteOnNewerVersion("corosync", expected.version()),
                   options.builds.corosync == kMachinesCorosync ? "" : LineOfTools(builds.first),
                   LibrariesInUse(options.builds, builds),
                   settings.reference ? LineOfReference(*settings.reference) : "",

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "conformance/judge/judge.h"
+#include "conformance/search/judged_case.h"
 #include "conformance/spec/clause.h"
 #include "conformance/targets/simulated/simulated_target.h"
 #include "sim/core/text.h"
@@ -115,10 +116,7 @@ class PlanDebugger : public WorkerDebugger {
       : session_(session),
         target_(target),
         trace_(std::move(trace)),
-        observations_(Judge(plan, trace_,
-                            {.live = target.live(),
-                             .in_world = target.in_world(),
-                             .is_other_service = target.is_other_service()})) {
+        observations_(Judge(plan, trace_, JudgeOptionsOf(target, CorosyncExpectations()))) {
     for (std::string_view rest = trace_; !rest.empty();) lines_.push_back(TakeLine(rest));
   }
   ~PlanDebugger() override { CloseLink(); }

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "conformance/spec/releases/known_releases.h"
 #include "sim/core/text.h"
 #include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/fault.h"
@@ -239,8 +240,8 @@ Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
   if (use.service == PlanUse::kSimulated) return notes;
   const bool is_served = use.service == PlanUse::kOfServe;
   if (!is_served && plan.corosync != kUsualRelease &&
-      FindRelease(CorosyncVersion(use.build.daemon, use.build.libraries).value_or("")) !=
-          plan.corosync) {
+      FindRelease(JudgedVersion(
+          CorosyncVersion(use.build.daemon, use.build.libraries).value_or(""))) != plan.corosync) {
     notes.push_back(NoteOfNoEffect("`corosync: " + std::string(RowOf(plan.corosync).version) + "`",
                                    "only the simulated service can emulate a version"));
   }

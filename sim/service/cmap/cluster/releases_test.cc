@@ -41,7 +41,7 @@ class ServiceOfPlan {
   std::vector<std::string> changed;
 };
 
-// What 3.1.7, 3.1.8, 3.1.9, 3.1.10 and 3.1.10.24 answer.
+// What 3.1.7, 3.1.8, 3.1.9, 3.1.10, 3.1.10.24 and 3.2.0 answer.
 std::string AskEachRelease(const std::string& fields,
                            const std::function<std::string(ServiceOfPlan&)>& ask) {
   std::string answers;
@@ -61,10 +61,10 @@ std::string ReloadWith(const std::string& key, const std::string& value) {
 }
 
 TEST(Versions, ThePortOfALinkIsAFirstKey) {
-  EXPECT_EQ(ValueInEachRelease("", kPort), "- - - uint16:5405 uint16:5405");
+  EXPECT_EQ(ValueInEachRelease("", kPort), "- - - uint16:5405 uint16:5405 uint16:5405");
   EXPECT_EQ(ValueInEachRelease("added_keys: [{key: a.b, value: uint8:1}]", kPort),
             ValueInEachRelease("", kPort));
-  EXPECT_EQ(ValueInEachRelease("keys: []", kPort), "- - - - -");
+  EXPECT_EQ(ValueInEachRelease("keys: []", kPort), "- - - - - -");
 }
 
 TEST(Versions, OnlyAStartStoresANewPort) {
@@ -78,15 +78,16 @@ TEST(Versions, OnlyAStartStoresANewPort) {
       return run.FormattedValueOf(key);
     };
   };
-  EXPECT_EQ(AskEachRelease(reload, after_start(kPort)), "- - - uint16:6000 uint16:6000");
+  EXPECT_EQ(AskEachRelease(reload, after_start(kPort)),
+            "- - - uint16:6000 uint16:6000 uint16:6000");
   EXPECT_EQ(AskEachRelease(ReloadWith("nodelist.node.0.ring1_addr", "string:\"127.0.0.2\""),
                            after_start("runtime.config.totem.interface.1.mcastport")),
-            "- - - uint16:5406 uint16:5406");
+            "- - - uint16:5406 uint16:5406 uint16:5406");
 }
 
 TEST(Versions, NeitherClientsNorReloadsChangeTheFixedKey) {
-  for (const auto& [key, held] : {std::pair("totem.rrp_mode", "- - - uint8:1 uint8:1"),
-                                  std::pair("totem.ip_dscp", "uint8:1 uint8:1 uint8:1 - -")}) {
+  for (const auto& [key, held] : {std::pair("totem.rrp_mode", "- - - uint8:1 uint8:1 uint8:1"),
+                                  std::pair("totem.ip_dscp", "uint8:1 uint8:1 uint8:1 - - -")}) {
     const std::string name = key;
     EXPECT_EQ(
         ValueInEachRelease("steps: [{op: set, by: peer, key: " + name + ", value: uint8:1}]", key),
@@ -98,24 +99,25 @@ TEST(Versions, NeitherClientsNorReloadsChangeTheFixedKey) {
 TEST(Versions, AReloadDeletesTheLastErrorFirst) {
   const std::string plan =
       "keys: [{key: config.reload_error_message, value: uint8:1}]\nsteps: [{op: reload}]";
-  EXPECT_EQ(ValueInEachRelease(plan, "config.reload_error_message"), "uint8:1 uint8:1 - - -");
+  EXPECT_EQ(ValueInEachRelease(plan, "config.reload_error_message"), "uint8:1 uint8:1 - - - -");
   EXPECT_EQ(ServiceOfPlan("3.1.9", plan).changed.front(), "config.reload_error_message");
 }
 
 TEST(Versions, EachSentTokenIsCounted) {
   const std::string sent = "stats.srp.orf_token_tx";
-  EXPECT_EQ(ValueInEachRelease("", sent), "uint64:1 uint64:1 uint64:40 uint64:40 uint64:40");
+  EXPECT_EQ(ValueInEachRelease("", sent),
+            "uint64:1 uint64:1 uint64:40 uint64:40 uint64:40 uint64:40");
   const auto later = [&sent](ServiceOfPlan& run) {
     run.service.SetUptime(3 * kSecond);
     return run.FormattedValueOf(sent);
   };
-  EXPECT_EQ(AskEachRelease("", later), "uint64:1 uint64:1 uint64:45 uint64:45 uint64:45");
+  EXPECT_EQ(AskEachRelease("", later), "uint64:1 uint64:1 uint64:45 uint64:45 uint64:45 uint64:45");
 }
 
 TEST(Versions, PingTimesFollowTheTokenOfTheSameReload) {
   const std::string reload = ReloadWith("totem.token", "uint32:5000");
   EXPECT_EQ(ValueInEachRelease(reload, kPingTimeout),
-            "uint32:1500 uint32:1500 uint32:1500 uint32:1500 uint32:2500");
+            "uint32:1500 uint32:1500 uint32:1500 uint32:1500 uint32:2500 uint32:2500");
   std::vector<std::string> changed = ServiceOfPlan("3.1.10.24", reload).changed;
   std::erase_if(changed, [](const auto& key) { return !key.starts_with("runtime.config."); });
   EXPECT_EQ(changed.at(3), kPingTimeout) << "among the other keys, in their order";
