@@ -12,6 +12,7 @@
 #include "conformance/cluster/report/compare_ids.h"
 #include "conformance/cluster/table/compare_rows.h"
 #include "conformance/compare/omissions.h"
+#include "conformance/programs/findings/same_finding.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {
@@ -369,10 +370,21 @@ std::string FormatTraceChanges(const std::vector<TraceChange>& changes) {
   return text;
 }
 
+bool AreInDifferentFunctions(const ProgramCause& one, const ProgramCause& other) {
+  return !one.calling_function.empty() && !other.calling_function.empty() &&
+         one.calling_function != other.calling_function;
+}
+
 bool HaveOneCause(const ProgramCause& one, const ProgramCause& other) {
   const auto is_in_other = [&](const auto& fault) { return other.faults.contains(fault.first); };
   return one.kind == other.kind && one.site.function == other.site.function &&
-         one.site.program == other.site.program && std::ranges::any_of(one.faults, is_in_other);
+         one.site.program == other.site.program && !AreInDifferentFunctions(one, other) &&
+         std::ranges::any_of(one.faults, is_in_other);
+}
+
+std::string DescribeRuns(const ProgramCause& finding) {
+  const std::string& function = finding.calling_function;
+  return "in " + Count(finding.runs, "run") + (function.empty() ? "" : ", from " + function);
 }
 
 // Only a complete sweep shows that a finding is gone.
@@ -382,28 +394,34 @@ void CompareFindings(const std::string& name, const RecordedSearch& before,
   // so it differs if a search has not injected that fault.
   const bool by_cause =
       !after.concerns_library && !(before.problem.empty() && after.problem.empty());
-  const auto is_only_in = [&](const ProgramCause& one, const RecordedSearch& other) {
-    return one.known.empty() && std::ranges::none_of(other.findings, [&](const auto& its) {
-             return its.id == one.id || (by_cause && HaveOneCause(one, its));
-           });
+  const auto only_in = [by_cause](const RecordedSearch& search, const RecordedSearch& other) {
+    const auto pairs =
+        PairFindings(NamesOfFindings(other.findings), NamesOfFindings(search.findings));
+    std::vector<ProgramCause> only;
+    for (size_t i = 0; i < pairs.size(); ++i) {
+      const ProgramCause& one = search.findings[i];
+      const auto is_same = [&](const ProgramCause& its) {
+        return by_cause && HaveOneCause(one, its);
+      };
+      if (one.known.empty() && !pairs[i] && std::ranges::none_of(other.findings, is_same))
+        only.push_back(one);
+    }
+    return only;
   };
-  for (const ProgramCause& one : after.findings) {
-    if (!is_only_in(one, before)) continue;
+  for (const ProgramCause& one : only_in(after, before)) {
     out.push_back({Kind::kNewlyFailing,
                    name,
                    one.id,
                    {},
                    "not found",
-                   "in " + Count(one.runs, "run"),
+                   DescribeRuns(one),
                    one.detail,
                    one.path});
   }
   const Kind gone =
       after.search == "sweep" && WhyNotComplete(after).empty() ? Kind::kFixed : Kind::kByChance;
-  for (const ProgramCause& one : before.findings) {
-    if (is_only_in(one, after))
-      out.push_back({gone, name, one.id, {}, "in " + Count(one.runs, "run"), "not found"});
-  }
+  for (const ProgramCause& one : only_in(before, after))
+    out.push_back({gone, name, one.id, {}, DescribeRuns(one), "not found"});
 }
 
 // The runs that an unfinished old search lacks may have had the same failures.

@@ -36,7 +36,8 @@ inline namespace compare {
 [[nodiscard]] std::string ComparedName(const RecordedSearch& search);
 [[nodiscard]] inline std::string ComparedName(const RecordedTarget& one) { return one.target.name; }
 
-// Like Compare, for whole files. It also compares sweeps and fuzzing, by the ids of their findings.
+// Like Compare, for whole files. It also compares sweeps and fuzzing, by the ids and calling
+// functions of their findings.
 [[nodiscard]] Comparison CompareFiles(const ResultFile& before, const ResultFile& after);
 
 // Formats the comparison for people. The last line has the counts: "2 newly failing, 0 fixed, ...".

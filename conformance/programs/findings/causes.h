@@ -56,6 +56,7 @@ struct ProgramCause : Finding {
   bool is_race = false;           // only the moment of a change matters
   std::vector<std::string> keys;  // after SortOut: its own, and those that were joined into it
   std::string function_in_id;     // what a crash adds to its id: "-in-print_key"
+  std::string calling_function;   // of the program, which has the defect; empty: unknown
   bool id_lacks_call = false;     // ids must not change, so they have only names from call stacks
   CauseTexts texts;
 

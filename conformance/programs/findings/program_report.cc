@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "conformance/programs/findings/divergence.h"
+#include "conformance/programs/findings/same_finding.h"
 #include "conformance/programs/findings/source_places.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/lines.h"
@@ -35,6 +36,7 @@ constexpr std::string_view kText = "finding.txt";
 constexpr std::string_view kPlanFile = "plan.yaml";
 constexpr std::string_view kDiffFile = "output.diff";
 constexpr std::string_view kTraceFile = "trace.txt";
+constexpr std::string_view kFunctionLabel = "calling function: ";  // of the third line of kText
 
 std::string TextOfFaultyCall(const ProgramCause& cause) {
   const CallSite& site = cause.site;
@@ -78,6 +80,14 @@ std::string PlainId(const ProgramCause& cause) {
   return FileNameOf(id + "-" + cause.fault_in_id());
 }
 
+void MarkKnownInFunctions(std::vector<ProgramCause>& causes,
+                          const std::vector<KnownInFunction>& known) {
+  const auto pairs = PairFindings(NamesOfFindings(known), NamesOfFindings(causes));
+  for (size_t i = 0; i < causes.size(); ++i) {
+    if (pairs[i] && causes[i].known.empty()) causes[i].known = known[*pairs[i]].reason;
+  }
+}
+
 std::string Headline(const ProgramCause& cause) {
   const std::string called = TextOfFaultyCall(cause);
   return std::string(FindingKindName(cause.finding.kind)) + (called.empty() ? "" : ": " + called);
@@ -111,10 +121,12 @@ std::string DisturbanceSentences(const Trial& trial) {
 std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& command,
                             const std::string& directory) {
   const FindingKind kind = cause.finding.kind;
-  std::string text = "finding: " + Headline(cause) + "\nid: " + cause.id + "\n\n" + command.Text() +
-                     "\n" + std::string(FindingKindSentence(kind)) + "\n" +
-                     "In this run: " + cause.detail + ".\n\nWhat the plan injects:\n" +
-                     DisturbanceSentences(cause.trial);
+  std::string text = "finding: " + Headline(cause) + "\nid: " + cause.id + "\n";
+  if (!cause.calling_function.empty())
+    text += std::string(kFunctionLabel) + cause.calling_function + "\n";
+  text += "\n" + command.Text() + "\n" + std::string(FindingKindSentence(kind)) + "\n" +
+          "In this run: " + cause.detail + ".\n\nWhat the plan injects:\n" +
+          DisturbanceSentences(cause.trial);
   text += "The finding occurred in " + Count(cause.runs, "run") +
           ", with these faults: " + ListOfFaults(cause, SIZE_MAX) + ".\n";
   if (cause.needs_unsent_reply) text += "Note that " + std::string(kUnsentReply) + ".\n";
@@ -248,6 +260,7 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known) {
       if (const KnownFinding* entry = known.Find(id)) cause.known = entry->reason;
     }
   }
+  MarkKnownInFunctions(causes, known.in_functions);
 }
 
 std::string DebugCommandFor(const ProgramCause& cause, const ProgramCommand& command,
@@ -283,6 +296,13 @@ ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& directory) {
   }
   if (error) return Error(directory + ": " + error.message());
   return ids;
+}
+
+std::string ReadCallingFunction(const std::string& directory) {
+  const std::vector<std::string> lines =
+      SplitLines(ReadFile(fs::path(directory) / kText).value_or(""));
+  const bool has_it = lines.size() > 2 && lines[2].starts_with(kFunctionLabel);
+  return has_it ? std::string(Trimmed(lines[2].substr(kFunctionLabel.size()), " \r")) : "";
 }
 
 std::optional<std::string> ReadFaultyFunction(const std::string& directory) {

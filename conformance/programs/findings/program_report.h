@@ -62,6 +62,8 @@ void NameCauses(std::vector<ProgramCause>& causes, const KnownFindings& known);
 inline constexpr std::string_view kTrialFile = "trial.yaml";
 // Returns the ids of the findings in a directory that WriteProgramFindings wrote.
 [[nodiscard]] ErrorOr<std::set<std::string>> ReadFindingIds(const std::string& directory);
+// Returns ProgramCause::calling_function for the directory of one finding.
+[[nodiscard]] std::string ReadCallingFunction(const std::string& directory);
 // Returns EarlierFinding::function for the directory of one finding.
 [[nodiscard]] std::optional<std::string> ReadFaultyFunction(const std::string& directory);
 

@@ -133,6 +133,17 @@ void HideForeignCode(RunStacks& places) {
   }
 }
 
+// A crash is one cause wherever its fault is injected (CauseKey), so its own place counts. A
+// function of an interpreter would say nothing about the script.
+std::string CallingFunctionOf(const ProgramCause& cause) {
+  const ProcessStack* const place = cause.finding.kind == FindingKind::kCrash
+                                        ? PointerTo(cause.places.crash)
+                                        : WhereInjected(cause);
+  const CallFrame* const own = place == nullptr ? nullptr : place->stack.OwnFrame();
+  if (own == nullptr || IsInRuntime(SiteOf(BaseNameOf(own->module)))) return {};
+  return ShortNameOf(own->function);
+}
+
 }  // namespace
 
 void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
@@ -152,6 +163,7 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
   if (!output.empty() && IsListed(output, SplitLines(cause.run.output + "\n" + cause.run.errors)))
     cause.places.output = runner.Locate(cause.plan, {.line = line, .output = output}).output;
   HideForeignCode(cause.places);
+  cause.calling_function = CallingFunctionOf(cause);
   // The judge wrote only a file and an offset into the detail. Replace them by the source place.
   const std::string raw = SiteOf(cause.run.where).program;
   const ProcessStack* const wrong =

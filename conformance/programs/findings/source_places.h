@@ -9,7 +9,8 @@
 namespace cmapsim {
 inline namespace programs {
 
-// Runs the cause's plan again, and stores the call stacks of that run in `cause.places`.
+// Runs the cause's plan again, and stores the call stacks of that run in `cause.places`. Also sets
+// `cause.calling_function`.
 void LocateInSource(ProgramCause& cause, ProgramRunner& runner);
 
 // Returns the call stack at the injection of the cause's first fault. Null: it is not known.

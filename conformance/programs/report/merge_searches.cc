@@ -32,6 +32,7 @@ SummedPart SummedPartOfShard(const RecordedSearch& shard, size_t index) {
     cause.faults = example->faults;
   } else if (example->keys.front() == cause.key) {
     cause.function_in_id = example->function_in_id;
+    cause.calling_function = example->calling_function;
   }
   return {cause, *example};
 }
@@ -81,7 +82,11 @@ void JoinParts(const SummedParts& parts, RecordedSearch& sum) {
   SortedCauses sorted = SortOut(std::move(causes));
   KnownFindings known;
   for (const RecordedKnown& entry : sum.share.known) {
-    if (auto glob = Glob::Parse(entry.glob)) known.list.push_back({*glob, entry.reason});
+    if (!entry.calling_function.empty()) {
+      known.AddId(entry.glob, entry.reason, entry.calling_function);
+    } else if (auto glob = Glob::Parse(entry.glob)) {
+      known.list.push_back({*glob, entry.reason});
+    }
   }
   NameCauses(sorted.causes, known);
   for (const ProgramCause& cause : sorted.causes) {

@@ -97,6 +97,8 @@ void RecordShare(const ProgramShare& share, const KnownFindings& known, Recorded
   search.share = {share};
   for (const KnownFinding& entry : known.list)
     search.share.known.push_back({entry.id.text(), entry.reason});
+  for (const KnownInFunction& entry : known.in_functions)
+    search.share.known.push_back({entry.id, entry.reason, entry.calling_function});
 }
 
 void RecordSweep(const LibrarySweepReport& report, const TargetInfo& target,

@@ -18,6 +18,7 @@ inline namespace report {
 struct RecordedKnown {
   std::string glob;
   std::string reason;
+  std::string calling_function = {};  // if there is one, `glob` is a plain id (KnownInFunction)
 };
 
 // What the record of one shard keeps for the merge with the other shards.

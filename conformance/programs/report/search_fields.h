@@ -47,6 +47,7 @@ inline constexpr auto kFieldsOfFinding = [](auto& field, ProgramCause& cause) {
   field("wrong_in", cause.texts.wrong_in, Key::kLater);
   field("debug", cause.texts.debug, Key::kLater);
   field("function_in_id", cause.function_in_id, Key::kIfSet);
+  field("calling_function", cause.calling_function, Key::kIfSet);
   field("keys", cause.keys, Key::kIfSet);
 };
 
@@ -82,6 +83,7 @@ void Fields(auto& field, LateChangeRun& run) {
 void Fields(auto& field, RecordedKnown& known) {
   field("finding", known.glob);
   field("reason", known.reason);
+  field("calling_function", known.calling_function, Key::kIfSet);
 }
 
 // Lists the keys of what a shard keeps for the merge with the other shards.

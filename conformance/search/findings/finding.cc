@@ -26,7 +26,11 @@ const KnownFinding* KnownFindings::Find(const std::string& id, CallingLibrary ca
   return nullptr;
 }
 
-void KnownFindings::AddId(std::string_view id, std::string reason) {
+void KnownFindings::AddId(std::string_view id, std::string reason, std::string calling_function) {
+  if (!calling_function.empty()) {
+    in_functions.push_back({std::string(id), std::move(calling_function), std::move(reason)});
+    return;
+  }
   std::string escaped;
   for (const char c : id) escaped.append({'\\', c});
   list.insert(list.begin(), {Glob::Checked(escaped), std::move(reason)});

@@ -46,14 +46,22 @@ struct KnownFinding {
   std::optional<CallingLibrary> caller = {};  // whose call the fault must hit; nothing: any
 };
 
+// A program's finding that is accepted only in the function that made the affected call.
+struct KnownInFunction {
+  std::string id;
+  std::string calling_function;
+  std::string reason;
+};
+
 struct KnownFindings {
   std::vector<KnownFinding> list;
+  std::vector<KnownInFunction> in_functions = {};  // Find does not search these
 
   // Returns the first entry that matches. Null: the finding is not known.
   [[nodiscard]] const KnownFinding* Find(const std::string& id,
                                          CallingLibrary caller = CallingLibrary::kLibqb) const;
-  // Puts an entry for this very id before all others.
-  void AddId(std::string_view id, std::string reason);
+  // Puts an entry for this very id before all others. Empty `calling_function`: in any function.
+  void AddId(std::string_view id, std::string reason, std::string calling_function = {});
 };
 
 // Makes a file name of the text. Keeps letters, digits, dots and underscores, and turns each run of

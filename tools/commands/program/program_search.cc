@@ -175,7 +175,8 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
     const auto ids = ReadFindingIds(options.known);
     if (!ids) return Error("--baseline=" + ids.error());
     for (const std::string& id : *ids) {
-      if (search.known.Find(id) == nullptr) search.known.AddId(id, "in " + options.known);
+      if (search.known.Find(id) != nullptr) continue;
+      search.known.AddId(id, "in " + options.known, ReadCallingFunction(options.known + "/" + id));
     }
   }
   if (!options.plan.empty()) {

@@ -77,7 +77,7 @@ ErrorOr<void> AddExpectationsOfFile(ExpectationOptions& options, GivenExpectatio
     const std::string finding = one.Text("finding");
     if (const std::string problem = WhyFindingIdIsInvalid(finding); !problem.empty())
       one.Refuse("finding", problem);
-    given.known.AddId(finding, one.Text("reason"));
+    given.known.AddId(finding, one.Text("reason"), one.TextOr("calling_function", ""));
     given.known_ids.push_back(finding);
     if (auto error = one.Finish()) return Error(*error);
   }

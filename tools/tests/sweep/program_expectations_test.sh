@@ -85,6 +85,41 @@ for _ in 1 2; do
   sweep 0 'known: 1 finding' --baseline="$work/findings/set_unchecked_wrong" -- $wrong
 done
 
+test_case 'an accepted finding excuses only its own function'
+# ignoring FUNCTION...: builds a program in which each of these functions ignores an error.
+ignoring() {
+  {
+    printf '#include <%s.h>\n' corosync/cmap stdio
+    printf 'static cmap_handle_t h;\n'
+    for name; do
+      printf 'void %s(void) { uint32_t n = 0; cmap_get_uint32(h, "totem.version", &n); printf("%s %%u\\n", n); }\n' "$name" "$name"
+    done
+    printf 'int main(void) { if (cmap_initialize(&h) != CS_OK) return 1;\n'
+    printf '%s();\n' "$@"
+    printf 'return cmap_finalize(h) != CS_OK; }\n'
+  } >"$work/ignores.c"
+  ends 0 cc -g -o "$work/ignores" "$work/ignores.c" -lcmap
+}
+ignores=(sweep --faults='service.reply.error CS_ERR_NO_MEMORY')
+ignoring first second
+call 1 "${ignores[@]}" --findings="$work/accepted" --json="$work/accepted.json" -- "$work/ignores"
+ignores+=(--findings="$work/later" --json="$work/later.json")
+accepted=(--baseline="$work/accepted/ignores" -- "$work/ignores")
+ignoring second
+call 0 "${ignores[@]}" "${accepted[@]}"
+ignoring third second
+call 1 "${ignores[@]}" "${accepted[@]}"
+in_order 'known: 1 finding' 'called from third'
+call 1 "${ignores[@]}" -- "$work/ignores"
+call 1 compare "$work/accepted.json" "$work/later.json"
+in_order 'newly failing' 'from third' fixed 'from first' '1 newly failing, 1 fixed'
+id=$(basename "$work"/accepted/ignores/*NO_MEMORY)
+printf 'known: [{finding: %s, calling_function: %s, reason: r}]\n' "$id" second >"$work/known.yaml"
+call 1 "${ignores[@]}" --expectations="$work/known.yaml" -- "$work/ignores"
+in_order 'known: 1 finding' 'called from third'
+sed -i '/^calling function: /d' "$work"/accepted/ignores/*/finding.txt
+call 0 "${ignores[@]}" "${accepted[@]}"
+
 test_case 'a new finding does not get into the baseline'
 mkdir -p "$work/retried/set_unchecked_wrong"
 for _ in 1 2; do
