@@ -240,7 +240,7 @@ class BaselineMaker {
     }
     CollectPlanNotes(baseline.run);
     if (const std::string why = WhyUnfit(baseline.run, exits()); !why.empty())
-      return Error(why + ThreadsIfStuck(baseline));
+      return Error(why + StacksOfFailure(baseline));
     baseline.told = NotesAbout(baseline.run);
     for (const std::string& word : options_.command) baseline.words.AddName(word);
     for (const Call& call : baseline.run.history().calls) baseline.words.AddName(call.key);
@@ -309,13 +309,20 @@ class BaselineMaker {
     return options_.expected.exits.empty() ? std::vector<int>{0} : options_.expected.exits;
   }
 
-  // Runs the plan again for the stacks of a program that has not ended, each line after a newline.
-  std::string ThreadsIfStuck(const Baseline& baseline) {
+  // Runs the plan again for the stack of a crash, or the stacks of a program that has not ended.
+  // Each line follows a newline.
+  std::string StacksOfFailure(const Baseline& baseline) {
     const EndingKind kind = baseline.run.ending.kind;
-    if (kind == EndingKind::kExit || kind == EndingKind::kCrash) return {};
+    const bool has_crash = kind == EndingKind::kCrash || baseline.run.crashed != 0;
+    if (kind == EndingKind::kExit && !has_crash) return {};
     const RunStacks stacks = runner_.Locate(baseline.plan, {});
     std::string text;
-    for (const std::string& line : stacks.threads) text += "\n  " + line;
+    if (kind != EndingKind::kExit && kind != EndingKind::kCrash) {
+      for (const std::string& line : stacks.threads) text += "\n  " + line;
+    }
+    if (!has_crash || !stacks.crash) return text;
+    if (kind != EndingKind::kCrash) text += "\n" + stacks.crash->stack.program + " crashed:";
+    for (const std::string& line : LinesOf(stacks.crash->stack)) text += "\n  " + line;
     return text;
   }
 

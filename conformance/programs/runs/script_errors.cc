@@ -38,6 +38,15 @@ constexpr auto kErrorsOfNode =
 constexpr std::string_view kPythonTraceback = "Traceback (most recent call last):";
 constexpr std::string_view kFrameOfNode = "    at ";
 constexpr std::string_view kPanicOfGo = "panic: runtime error: ";
+constexpr std::string_view kPanicOfRust = " panicked at ";
+// The beginnings of the messages of Rust's checks of bounds and of arithmetic.
+constexpr auto kErrorsOfRust = std::to_array<std::string_view>(
+    {"index out of bounds: ", "range start index ", "range end index ", "slice index starts at ",
+     "byte index ", "start byte index ", "end byte index ", "begin <= end (", "begin > end (",
+     "insertion index (is ", "removal index (is ", "swap_remove index (is ",
+     "`at` split index (is ", "Out of bounds access", "attempt to divide by zero",
+     "attempt to calculate the remainder with a divisor of zero", "overflow when adding duration",
+     "overflow when subtracting duration", "overflow when multiplying duration"});
 
 // As TakeTo, but the separator is a whole text.
 std::string_view TakeBefore(std::string_view& text, std::string_view separator) {
@@ -243,6 +252,36 @@ std::optional<ScriptError> ErrorOfGo(std::span<const std::string> lines) {
   return error.place.empty() ? std::nullopt : std::optional(error);
 }
 
+// "thread 'main' panicked at src/main.rs:8:20:", with the message in the next line. Before Rust
+// 1.73: "thread 'main' panicked at 'MESSAGE', src/main.rs:8:20". Any other panic, such as that of
+// `unwrap`, reports an error, as `panic(err)` does in Go.
+std::optional<ScriptError> ErrorOfRust(std::span<const std::string> lines,
+                                       const ProgramOutcome& run) {
+  constexpr int kStatusOfPanic = 101;
+  std::string_view place = lines.front();
+  const std::string_view thread = TakeBefore(place, kPanicOfRust);
+  std::string_view message = lines.size() > 1 ? std::string_view(lines[1]) : std::string_view();
+  if (const size_t end = place.rfind("', "); place.starts_with('\'') && end != place.npos) {
+    message = place.substr(1, end - 1);
+    place.remove_prefix(end + 3);
+  }
+  const bool overflows = message.starts_with("attempt to ") && message.ends_with(" with overflow");
+  if (thread.find("thread '") == thread.npos ||
+      (!overflows && !BeginsWithOneOf(message, kErrorsOfRust)))
+    return {};
+  const std::string file(TakeTo(place, ":"));
+  // Rust prints a panic before `catch_unwind` catches it. The exit status shows whether it did,
+  // unless the panic is in another thread, or the status may be that of another process.
+  const bool ends_run =
+      thread.find("thread 'main'") != thread.npos && run.trace.find(" | in ") == std::string::npos;
+  const bool is_caught =
+      run.ending.kind == EndingKind::kExit && run.ending.status != kStatusOfPanic &&
+      (ends_run || SourceOfScript(file).find("catch_unwind") != std::string::npos);
+  return ScriptError{std::string(message),
+                     std::string(BaseNameOf(file)) + ":" + std::string(TakeTo(place, ":")),
+                     /*of_programming=*/true, is_caught};
+}
+
 }  // namespace
 
 std::vector<ScriptError> ScriptErrorsIn(const ProgramOutcome& run) {
@@ -250,7 +289,9 @@ std::vector<ScriptError> ScriptErrorsIn(const ProgramOutcome& run) {
   for (const std::string& text : {OwnErrorOutputOf(run), run.output}) {
     const auto has = [&text](std::string_view part) { return text.find(part) != text.npos; };
     const bool of_node = has(kFrameOfNode);
-    if (!of_node && !has(kPythonTraceback) && !has(":in ") && !has(kPanicOfGo)) continue;
+    if (!of_node && !has(kPythonTraceback) && !has(":in ") && !has(kPanicOfGo) &&
+        !has(kPanicOfRust))
+      continue;
     const std::vector<std::string> lines = SplitLines(text);
     for (size_t i = 0; i < lines.size(); ++i) {
       std::optional<ScriptError> error;
@@ -258,6 +299,8 @@ std::vector<ScriptError> ScriptErrorsIn(const ProgramOutcome& run) {
         error = ErrorOfPython(std::span(lines).subspan(i + 1));
       } else if (lines[i].starts_with(kPanicOfGo)) {
         error = ErrorOfGo(std::span(lines).subspan(i));
+      } else if (lines[i].find(kPanicOfRust) != std::string::npos) {
+        error = ErrorOfRust(std::span(lines).subspan(i), run);
       } else if (i == 0 || !lines[i - 1].starts_with("\tfrom ")) {
         // Skip an error directly below a backtrace: Ruby prints the cause of an error there.
         error = ErrorOfRuby(lines[i]);

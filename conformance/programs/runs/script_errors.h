@@ -1,5 +1,5 @@
-// Reads the tracebacks of Python, Ruby, Node.js and Go. Their runtime prints an uncaught error and
-// exits with 1 or 2, which otherwise looks like a correct report of a failure.
+// Reads the tracebacks of Python, Ruby, Node.js, Go and Rust. Their runtime prints an uncaught
+// error and exits with 1, 2 or 101, which otherwise looks like a correct report of a failure.
 #pragma once
 
 #include <string>

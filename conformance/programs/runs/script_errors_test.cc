@@ -10,8 +10,7 @@ inline namespace programs {
 namespace {
 
 // Returns "PLACE TEXT" for each uncaught error of programming that this standard error shows.
-std::string Uncaught(const std::string& errors) {
-  ProgramOutcome run;
+std::string Uncaught(const std::string& errors, ProgramOutcome run = {}) {
   run.errors = errors;
   std::string text;
   for (const ScriptError& error : ScriptErrorsIn(run)) {
@@ -73,6 +72,36 @@ TEST(ScriptErrors, OfGoAreRuntimeErrorsThatItHasNotRecoveredFrom) {
   EXPECT_EQ(Uncaught(panic + "\n"), "");
   EXPECT_EQ(Uncaught(panic + head + "runtime/debug.Stack()\n\t/go/stack.go:24 +0x5e\n" + frames),
             "");
+}
+
+ProgramOutcome RunThatExitsWith(int status, const std::string& trace = "") {
+  ProgramOutcome run;
+  run.ending.kind = EndingKind::kExit;
+  run.ending.status = status;
+  run.trace = trace;
+  return run;
+}
+
+TEST(ScriptErrors, OfRustAreFailedChecksOfBoundsAndArithmetic) {
+  const ProgramOutcome run = RunThatExitsWith(101);
+  for (const std::string message :
+       {"index out of bounds: the len is 1 but the index is 1", "attempt to subtract with overflow",
+        "range end index 9 out of range for slice of length 2", "attempt to divide by zero"}) {
+    EXPECT_EQ(Uncaught("thread 'main' panicked at '" + message + "', src/a.rs:8:20\n", run),
+              "a.rs:8 " + message);
+    EXPECT_EQ(Uncaught("thread 'main' (7) panicked at src/a.rs:8:20:\n" + message + "\n", run),
+              "a.rs:8 " + message);
+  }
+  for (const std::string message :
+       {"called `Result::unwrap()` on an `Err` value: CsErrLibrary", "attempt to connect failed"})
+    EXPECT_EQ(Uncaught("thread 'main' panicked at src/a.rs:8:20:\n" + message + "\n", run), "");
+}
+
+TEST(ScriptErrors, OfRustAreCaughtIfTheMainThreadSurvives) {
+  const std::string panic = " panicked at a.rs:8:20:\nattempt to add with overflow\n";
+  EXPECT_EQ(Uncaught("thread 'main'" + panic, RunThatExitsWith(1)), "");
+  EXPECT_NE(Uncaught("thread '<unnamed>'" + panic, RunThatExitsWith(1)), "");
+  EXPECT_NE(Uncaught("thread 'main'" + panic, RunThatExitsWith(1, "0 | in tool connect\n")), "");
 }
 
 TEST(ScriptErrors, AreCaughtWhereTheirTracebackBegins) {
