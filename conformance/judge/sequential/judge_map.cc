@@ -330,8 +330,10 @@ void JudgeGet(RunState& state, const Call& call) {
   JudgeStrayWrites(call);
   const bool lacks_output = step.null_output || (step.buffer_size && step.null_value_len);
   // Do not judge a NULL output if the library may have nothing to write to it: if the service is
-  // dead, or after a fault, when the key can be missing.
-  if (lacks_output && (call.surely_dead || state.injected)) return;
+  // dead, if the key is missing, or after a fault, when it can be.
+  const bool is_missing = step.key && call.result == "CS_ERR_NOT_EXIST" &&
+                          state.map.Find(*step.key).presence != MapModel::Presence::kPresent;
+  if (lacks_output && (call.surely_dead || is_missing || state.injected)) return;
   if (step.null_output) {
     return call.Records(id::undocumented_null_output, call.result, SituationId::kTypedGetters);
   }
