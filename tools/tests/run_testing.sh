@@ -2,7 +2,8 @@
 # What the test scripts share. They source this file, and end with `finish`.
 #
 #   test_case NAME                 names the commands that follow, for the message of a failure
-#   ends STATUS COMMAND...         runs a command, which must end so; $out and $err have its output
+#   ends STATUS COMMAND...         runs a command, which must end so; $out and $err have its output,
+#                                  without lines of progress
 #   call STATUS ARGUMENT...        the same for cmapsim
 #   run STATUS ARGUMENT...         the same for `cmapsim run`
 #   twice STATUS ARGUMENT...       two such runs, with equal traces $work/first and $work/second
@@ -67,6 +68,12 @@ terminate_after() { # TEXT COMMAND...
   out=$(<"$work/out")
 }
 
+# A search prints these lines only if it takes long, so no test may see them.
+without_progress() { # FILE
+  LC_ALL=C sed -i -E -e '/^[[:alnum:]][[:alnum:], ._-]* \.\.\.$/d' -e '/^(sweep|fuzz) .*: runs [0-9].*; reached /d' \
+    -e '/^[^:]+: [0-9]+ of [0-9]+ cases?(, [0-9]+ (per second|s left|findings?))*$/d' "$1"
+}
+
 ends() {
   local expected=$1 status=0
   shift
@@ -74,6 +81,7 @@ ends() {
   last=$*
   "$@" >"$work/out" 2>"$work/err" </dev/null || status=$?
   out=$(tr -d '\0' <"$work/out")
+  [[ ! -s $work/err ]] || without_progress "$work/err"
   err=$(<"$work/err")
   [[ $status == "$expected" ]] || fail "$last" "exit status $status, expected $expected" "$out" "$err"
 }
