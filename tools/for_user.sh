@@ -33,6 +33,7 @@ edits+=(-e "s#$(literal "${here%/*}")/#$(literal "$runfiles")/#g")
 commands='cmapsim (check|cluster|explain|fuzz|replay|run|shrink|sweep) '
 # The root of a workspace has its sources, but no built files and none of other repositories.
 read -ra words <<<"${*:2}"
+words=("${words[@]#--env=*=}")
 for word in "${words[@]#--*=}"; do
   [[ $word != /* && -f $word && ($word == ../* || $word == external/* || $(realpath -- "$word") == */bazel-out/*) ]] || continue
   # A plain name may be a word of a sentence, too.

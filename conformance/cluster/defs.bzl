@@ -1,6 +1,6 @@
 """cmap_cluster_test: a cluster of real corosync daemons as a test. ../defs.bzl exports it."""
 
-load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "common_attributes", "quoted", "runs_of", "test_for_user")
+load("//tools/bazel:for_user.bzl", "FOR_USER", "RUNS", "common_attributes", "quoted", "runs_of", "test_for_user", "with_variables")
 
 # cmapsim for the commands that a test with `data` prints. It runs in the test's runfiles, where
 # the plan's commands find their programs. New findings still go into the user's directory.
@@ -21,7 +21,7 @@ def _command_in_runfiles(ctx):
     script = ctx.actions.declare_file(ctx.label.name + ".cmapsim")
     text = _IN_RUNFILES.format(
         workspace = quoted(ctx.workspace_name),
-        command = quoted(ctx.executable._command.short_path),
+        command = with_variables(ctx, ctx.executable._command.short_path),
     )
     ctx.actions.write(script, text, is_executable = True)
     return script

@@ -84,11 +84,25 @@ def common_attributes(kwargs, shards, paths, commands):
         attributes["tags"] = (kwargs.get("tags") or []) + ["external"]
     return attributes
 
-def _variables_of(ctx):
-    return {
-        name: ctx.expand_make_variables("env", ctx.expand_location(value, ctx.attr.data), {})
-        for name, value in ctx.attr.env.items()
-    }
+# `root` goes before each $(rootpath).
+def _variables_of(ctx, root = ""):
+    variables = {}
+    for name, value in ctx.attr.env.items():
+        value = ctx.expand_location(value.replace("$(rootpath ", root + "$(rootpath "), ctx.attr.data)
+        variables[name] = ctx.expand_make_variables("env", value, {})
+    return variables
+
+def with_variables(ctx, command, root = ""):
+    """Returns the words with which a shell starts `command` with the variables of `env`."""
+    settings = ["%s=%s" % variable for variable in _variables_of(ctx, root).items()]
+    return " ".join([quoted(word) for word in (["env"] + settings if settings else []) + [command]])
+
+# cmapsim for the commands that a test with `env` prints.
+def _command_with_variables(ctx, runfiles):
+    script = ctx.actions.declare_file(ctx.label.name + ".cmapsim")
+    words = with_variables(ctx, _in_workspace(ctx.executable._command), "%s/%s/" % (runfiles, ctx.workspace_name))
+    ctx.actions.write(script, "#!/bin/sh\nexec %s \"$@\"\n" % words, is_executable = True)
+    return script
 
 def _command_path(ctx):
     file = ctx.actions.declare_file(ctx.label.name)
@@ -115,20 +129,24 @@ def test_for_user(ctx, words, targets, command = None, client = None):
       words: the program and its arguments.
       targets: what they need beside `data`, with None for an attribute that is not given. Each
         brings its runfiles along.
-      command: a built file that printed commands call in place of cmapsim.
+      command: a built file that printed commands call in place of cmapsim. It must set the
+        variables of `env`.
       client: a program that follows the words behind `--`, and gets the test's variables.
     Returns:
       the rule's providers.
     """
     launcher = ctx.actions.declare_file(ctx.label.name)
-    command = command or ctx.executable._command
+    own_runfiles = _in_workspace(launcher) + ".runfiles"
+    if not command:
+        command = _command_with_variables(ctx, own_runfiles) if ctx.attr.env and not client else ctx.executable._command
     caching = "external" if "external" in ctx.attr.tags else "cached"
-    words = [ctx.file._for_user.short_path, caching, _in_workspace(launcher) + ".runfiles", _in_workspace(command)] + words
+    words = [ctx.file._for_user.short_path, caching, own_runfiles, _in_workspace(command)] + words
     words = [quoted(word) for word in words]
     variables = _variables_of(ctx)
     lines = ["#!/bin/sh"]
     if client:
-        words += [quoted("--env=" + name) for name in variables]
+        # With the values, because the printed commands run in a shell that does not have them.
+        words += [quoted("--env=%s=%s" % variable) for variable in variables.items()]
         for name in ctx.attr.env_inherit:
             if not name.replace("_", "a").isalnum() or name[0].isdigit():
                 fail("invalid name %r in env_inherit; expected only letters, digits and _" % name)
