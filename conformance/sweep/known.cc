@@ -6,6 +6,7 @@
 #include "conformance/spec/embedded.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/spec/yaml_fields.h"
+#include "sim/core/files/read_file.h"
 #include "sim/core/yaml_tree.h"
 
 namespace cmapsim {
@@ -35,9 +36,16 @@ ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text, std::string_view
   return all;
 }
 
-bool IsFileOfCorosync(std::string_view text) {
-  const auto root = ReadYaml(text, "");
-  return root && FieldReader(*root, "").TextOr("target", "") == CorosyncExpectations().target;
+ErrorOr<SweepExpectations> ReadSweepExpectations(const std::string& path) {
+  if (path.empty()) return SweepExpectations{CorosyncKnownFindings()};
+  const auto text = ReadFile(path);
+  if (!text) return Error("--expectations=" + path + ": " + text.error());
+  auto findings = LoadKnownFindings(*text, path);
+  if (!findings) return Error(findings.error());
+  const auto root = ReadYaml(*text, path);
+  return SweepExpectations{
+      std::move(*findings),
+      root && FieldReader(*root, path).TextOr("target", "") == CorosyncExpectations().target};
 }
 
 const KnownFindings& CorosyncKnownFindings() {

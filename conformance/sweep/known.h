@@ -11,6 +11,7 @@
 // A signature is a glob (sim/core/match/glob.h).
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "conformance/search/findings/finding.h"
@@ -22,8 +23,13 @@ inline namespace sweep {
 // Parses the text of such a file. `file_name` is only for error messages.
 [[nodiscard]] ErrorOr<KnownFindings> LoadKnownFindings(std::string_view text,
                                                        std::string_view file_name);
-// Tells whether the text of a file of known findings says `target: corosync`.
-[[nodiscard]] bool IsFileOfCorosync(std::string_view text);
+
+struct SweepExpectations {
+  KnownFindings findings;
+  bool is_corosync = true;  // the file says `target: corosync` (SweepOptions::is_corosync)
+};
+// Reads the file of --expectations. Empty `path`: returns the findings of corosync.
+[[nodiscard]] ErrorOr<SweepExpectations> ReadSweepExpectations(const std::string& path);
 
 // The known findings of corosync 3.1.7's library.
 [[nodiscard]] const KnownFindings& CorosyncKnownFindings();

@@ -56,6 +56,17 @@ Plan WithHandler(Plan plan, Handler handler) {
   return plan;
 }
 
+// What the id of a finding has behind the text of its faults.
+std::string SuffixOfFaults(Handler handler) {
+  return handler == Handler::kRestarts ? " SA_RESTART" : "";
+}
+
+void MarkIfKnownDeparture(const RunFinding& finding, SweptFinding& found) {
+  if (finding.of_corosync == nullptr) return;
+  found.known = finding.of_corosync->reason;
+  found.known_as = "departs: " + finding.of_corosync->situation.Id();
+}
+
 // A scenario with one kind of handler, on one target. It adds what it finds to the report.
 class PlanSubject : public SweepSubject {
  public:
@@ -63,7 +74,7 @@ class PlanSubject : public SweepSubject {
               const SweepOptions& options, LibrarySweepReport& report)
       : scenario_(scenario),
         handler_(handler),
-        suffix_(handler == Handler::kRestarts ? " SA_RESTART" : ""),
+        suffix_(SuffixOfFaults(handler)),
         target_(target),
         options_(options),
         report_(report),
@@ -141,9 +152,7 @@ class PlanSubject : public SweepSubject {
       found.detail = std::move(finding.detail);
       found.scenario = scenario_.name;
       found.plan = baseline_.plan;
-      if (finding.of_corosync == nullptr || !options_.is_corosync) continue;
-      found.known = finding.of_corosync->reason;
-      found.known_as = "departs: " + finding.of_corosync->situation.Id();
+      if (options_.is_corosync) MarkIfKnownDeparture(finding, found);
     }
     if (!options_.pairs || turn.is_pair || !injected || !BeginsPair(last)) return tried;
     tried.ended_early = !run->has_summary || run->ending != EndingKind::kFinished;
@@ -167,8 +176,13 @@ class PlanSubject : public SweepSubject {
     }
     if (!baseline_.run) return Error("cannot parse the trace");
     if (!baseline_.judge) {
-      return Error("the run ends with " + std::string(EndingName(baseline_.run->ending)) +
-                   " even without faults, so there is nothing to sweep");
+      std::string error = "the run ends with " + std::string(EndingName(baseline_.run->ending)) +
+                          " even without faults, so there is nothing to sweep";
+      if (baseline_.run->ending == EndingKind::kCrash && options_.crash_stack) {
+        for (const std::string& line : options_.crash_stack(target_, baseline_.plan))
+          error += "\n  " + line;
+      }
+      return Error(error);
     }
     if (!options_.every_point && StepsById(scenario_.plan).size() > kStepsOfShortPlan) {
       repeated_.emplace(baseline_.trace, baseline_.run->counts);
@@ -235,6 +249,30 @@ ErrorOr<LibrarySweepReport> SweepUnit(const Scenario& scenario, Target& target,
   }
   if (options.pairs && !report.ended()) plain.SweepPairs();
   if (!report.problem.empty()) return Error(scenario.name + ": " + report.problem);
+  return report;
+}
+
+ErrorOr<std::optional<LibrarySweepReport>> RepeatSweptPlan(const Plan& plan, Target& target,
+                                                           bool is_corosync) {
+  PlanBaseline baseline;
+  if (auto taken = baseline.RunWithoutFaults(plan, target); !taken) return Error(taken.error());
+  if (!baseline.judge) return std::nullopt;
+  const auto run = baseline.RunWith(plan.faults, target);
+  if (!run) return Error(run.error());
+  const bool restarts = !plan.steps.empty() && plan.steps[0].op == Op::kSigaction &&
+                        plan.steps[0].signal == kSweepSignal && plan.steps[0].restart;
+  const std::string faults =
+      FaultsText(plan.faults) + SuffixOfFaults(restarts ? Handler::kRestarts : Handler::kNone);
+  LibrarySweepReport report;
+  for (const RunFinding& finding : baseline.Judge(*run)) {
+    const std::string id = baseline.SignatureOf(finding, faults);
+    SweptFinding& found = report.found[id];
+    found.id = id;
+    found.detail = finding.detail;
+    found.plan = plan;
+    found.caller = CallerOfFaults(*run);
+    if (is_corosync) MarkIfKnownDeparture(finding, found);
+  }
   return report;
 }
 

@@ -16,6 +16,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -44,6 +45,8 @@ struct SweepOptions {
   // Called before each run, with the number of runs that are newly known to come. If it returns
   // false, the sweep stops. Several threads may call it.
   std::function<bool(int64_t more_runs)> go_on = [](int64_t) { return true; };
+  // Returns the stack of a plan that crashes without faults. Empty: no stack is shown.
+  std::function<std::vector<std::string>(Target&, const Plan&)> crash_stack = {};
 };
 
 // A finding of a library's sweep. Its id is its signature (judge_plan.h).
@@ -74,6 +77,12 @@ struct LibrarySweepReport : SweepResult {
 // swept. It must have no faults of its own, and no tasks that switch at random.
 [[nodiscard]] ErrorOr<LibrarySweepReport> SweepUnit(const Scenario& scenario, Target& target,
                                                     const SweepOptions& options);
+
+// Runs a plan that a sweep has saved, with and without its faults, and judges it as the sweep did.
+// The report has only findings. Nothing: the plan does not finish even without faults.
+[[nodiscard]] ErrorOr<std::optional<LibrarySweepReport>> RepeatSweptPlan(const Plan& plan,
+                                                                         Target& target,
+                                                                         bool is_corosync);
 
 using OpenTarget = std::function<ErrorOr<std::unique_ptr<Target>>(Transport transport)>;
 

@@ -28,6 +28,12 @@ inline namespace targets {
   return options;
 }
 
+// The option --expectations of this search, after a space. Empty: it has none.
+[[nodiscard]] inline std::string& OptionOfExpectations() {
+  static std::string option;
+  return option;
+}
+
 // Returns the absolute path, quoted for a shell. A shipped file below fixtures/ keeps its name, by
 // which the command finds it from any directory.
 [[nodiscard]] inline std::string AbsoluteWord(const std::string& path) {
@@ -55,7 +61,7 @@ inline namespace targets {
   if (target.service != "corosync" && !target.libqb_directory.empty())
     command += " --corosync-library-dir=" + AbsoluteWord(target.libqb_directory);
   if (target.real_time) command += " --real-time";
-  return command + " " + AbsoluteWord(plan);
+  return command + OptionOfExpectations() + " " + AbsoluteWord(plan);
 }
 
 // The command that replays the plan in gdb. Empty: this target does not allow that. `place`: the

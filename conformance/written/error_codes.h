@@ -39,7 +39,9 @@ struct FunctionErrorCode {
   std::vector<ErrorWitness> witnesses = {};
   std::string reason = {};  // if there are no witnesses: why
 
-  [[nodiscard]] std::string property() const { return "errors/" + function + "/" + code; }
+  [[nodiscard]] std::string property(const std::string& way = {}) const {
+    return "errors/" + function + "/" + code + (way.empty() ? "" : "/" + way);
+  }
 };
 
 // Returns all pairs of a function and a code, in the order of the clause register.

@@ -22,8 +22,7 @@ namespace {
 constexpr char kNoPlan[] = "cmapsim does not yet have a plan that causes this error code";
 
 WrittenCase ErrorCase(const FunctionErrorCode& pair, const ErrorWitness& witness = {}) {
-  const std::string way = witness.way.empty() ? "" : "/" + witness.way;
-  return {.clause = pair.clause->id, .property = pair.property() + way, .plan = witness.path};
+  return {.clause = pair.clause->id, .property = pair.property(witness.way), .plan = witness.path};
 }
 
 // Returns why the judged call shows nothing about the code. Empty: it shows something.

@@ -95,6 +95,34 @@ bool AsksForDispatchErrnos(std::string_view clause_glob) {
          });
 }
 
+std::string PropertyOfPlanText(std::string_view text) {
+  for (const WrittenPlan& recorded : PlansIn("recorded")) {
+    if (recorded.text == text) return "recorded/" + recorded.stem();
+  }
+  const auto file = std::ranges::find(WrittenPlans(), text, &WrittenPlan::text);
+  if (file == WrittenPlans().end() || !WitnessesErrorCode(*file)) return {};
+  for (const FunctionErrorCode& pair : ErrorPairs()) {
+    const auto witness = std::ranges::find(pair.witnesses, file->path, &ErrorWitness::path);
+    if (witness != pair.witnesses.end()) return pair.property(witness->way);
+  }
+  return {};
+}
+
+ErrorOr<std::vector<WrittenCase>> RunComparingCases(Target& target, const std::string& property) {
+  const WrittenCaseOptions options = {.group = property, .live = target.info().live()};
+  ErrorOr<std::vector<WrittenCase>> cases;
+  if (property.starts_with("recorded/")) {
+    cases = RunRecordedPlans(target, options);
+  } else if (property.starts_with("errors/")) {
+    cases = RunErrorCodes(target, options);
+  } else if (property.starts_with("dispatch-errno/")) {
+    cases = DispatchMatrix(target).map(&CompareDispatchCells);
+  }
+  if (cases)
+    std::erase_if(*cases, [&](const WrittenCase& one) { return one.property != property; });
+  return cases;
+}
+
 std::vector<WrittenGroup> WrittenGroups() {
   std::vector<WrittenGroup> groups = {{"abi"},
                                       {"recorded"},

@@ -8,6 +8,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "conformance/targets/target.h"
 #include "conformance/written/written_case.h"
@@ -25,6 +26,14 @@ inline namespace written {
 // Tells whether to show the table of errnos. The glob must match only clauses of error codes and
 // the clause of cmap_dispatch's errnos, and at least one of them must be about cmap_dispatch.
 [[nodiscard]] bool AsksForDispatchErrnos(std::string_view clause_glob);
+
+// Returns the property under which this text of a plan is compared with a recording or with an
+// error code, such as "recorded/tree". Empty: it is no such plan.
+[[nodiscard]] std::string PropertyOfPlanText(std::string_view text);
+// Runs the cases that compare the target with a recording, an error code or the errno matrix, if
+// they have this property.
+[[nodiscard]] ErrorOr<std::vector<WrittenCase>> RunComparingCases(Target& target,
+                                                                  const std::string& property);
 
 // Some written cases, as WrittenCaseOptions select them.
 struct WrittenGroup {

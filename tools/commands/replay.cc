@@ -1,6 +1,5 @@
 // cmapsim replay: runs one plan and prints its trace and the trace's digest.
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <cstdio>
@@ -8,13 +7,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
-#include "conformance/debug/crash_stack.h"
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/search/findings/failure.h"
-#include "conformance/search/tally/tally.h"
 #include "conformance/written/written_plans.h"
 #include "sim/core/lists.h"
 #include "sim/core/words.h"
@@ -27,12 +24,14 @@
 #include "tools/commands/core/options/nearest.h"
 #include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/core/output.h"
+#include "tools/commands/core/search/expectations_file.h"
 #include "tools/commands/debug/debugger.h"
 #include "tools/commands/debug/plan_debugger.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/corosync_options.h"
 #include "tools/commands/program/find_program.h"
 #include "tools/commands/program/run_bounds.h"
+#include "tools/commands/replay_judge.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -42,9 +41,16 @@ struct ReplayOptions {
   PlanOptions run;
   std::string level = "host";
   std::string expect;  // an ending or a digest; empty: any
+  std::string expectations;
   std::string configuration;
   DebugOptions debug;
   std::vector<std::string> program;  // the client, in place of the plan's steps
+};
+
+struct Replayed {
+  std::string trace;
+  int status = kConforms;    // without --expect
+  std::string message = {};  // follows the trace, on standard error
 };
 
 constexpr size_t kDigestSize = 64;
@@ -70,7 +76,6 @@ bool EndingMatches(std::string_view words, std::string_view expected) {
 // Describes a result that differs from the expected one. Empty if it is as expected.
 std::string DescribeUnexpectedResult(const ReplayOptions& options, const std::string& trace,
                                      const std::string& digest) {
-  if (options.expect.empty()) return {};
   if (IsDigest(options.expect)) {
     return digest == options.expect ? ""
                                     : "expected the digest " + options.expect + ", got " + digest;
@@ -82,13 +87,6 @@ std::string DescribeUnexpectedResult(const ReplayOptions& options, const std::st
              : "expected the ending " + Quoted(options.expect) + ", got " + Quoted(words);
 }
 
-// `of_program`: to exit is its usual end.
-bool IsAbnormalEnding(const TraceEnding& ending, bool of_program) {
-  using enum EndingKind;
-  return ending.kind == kCrash || ending.kind == kHang || ending.kind == kLivelock ||
-         (ending.kind == kExit && !of_program) || !ending.service_ended.empty();
-}
-
 std::string_view ExplainReachedLimit(std::string_view limit) {
   if (limit == "trace")
     return "the trace reached its limit of 64 MiB; try --level=api, or a shorter plan";
@@ -98,7 +96,7 @@ std::string_view ExplainReachedLimit(std::string_view limit) {
 }
 
 // What the program prints goes to standard error.
-ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
+ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   const auto debugger = Debugger::Make(options.debug);
   if (!debugger) return Error(debugger.error());
   if (auto file = FindProgram(options.program.front()); !file) return Error(file.error());
@@ -122,107 +120,82 @@ ErrorOr<std::string> ReplayProgram(const ReplayOptions& options) {
   if (!debugged) return Error(debugged.error());
   PrintPlanNotes(options.run.plan, *plan, ended->trace, PlanUseForProgram(*corosync));
   for (const std::string& note : ended->told) Inform("cmapsim: note: " + note);
-  std::string trace;
+  Replayed run = {.trace = {}, .status = StatusOfEnding(*ended, *bounds)};
   for (std::string_view rest = ended->trace; !rest.empty();) {
     const TraceLine line = TakeLine(rest);
-    if (line.mark != '|' || options.level != "api") trace.append(line.text) += '\n';
+    if (line.mark != '|' || options.level != "api") run.trace.append(line.text) += '\n';
   }
-  return trace;
-}
-
-// Returns the clause that the head of a finding's plan names, or nothing.
-std::string ClauseInPlanHeader(const std::string& path) {
-  constexpr std::string_view kLabel = "# clause: ";
-  const std::string text = path == "-" ? "" : TextOfPlan(path);
-  return text.starts_with(kLabel) ? SplitLines(text)[0].substr(kLabel.size()) : "";
-}
-
-// Describes the failure for which the plan was saved, or else the first that corosync's library
-// does not have. Only --expect decides the exit status.
-std::string NoteOnFailure(const ReplayOptions& options, Target& target, const Plan& plan,
-                          const std::string& trace) {
-  constexpr size_t kLongestTrace = size_t{8} << 20;
-  const TargetInfo& info = target.info();
-  const std::string clause = ClauseInPlanHeader(options.run.plan);
-  const ObservationJudge judge(CorosyncExpectations(), {info.version, info.libqb});
-  // Prepare empty expectations too: the check that saved the plan may have lacked corosync's
-  // entries for failed calls.
-  Expectations none;
-  none.compatible = false;
-  const JudgeOptions judging = {.live = info.live(),
-                                .in_world = info.in_world(),
-                                .is_driver = info.is_driver,
-                                .is_other_service = info.is_other_service(),
-                                .known = clause.empty() ? nullptr : &none};
-  const std::string output = target.Output();
-  const auto ending = EndingOf(trace);
-  const bool breaks_down = ending && IsAbnormalEnding(*ending, /*of_program=*/false);
-  std::optional<Observation> shown;
-  bool has_failure = false;
-  for (Observation& seen :
-       trace.size() > kLongestTrace ? std::vector<Observation>() : Judge(plan, trace, judging)) {
-    const bool fails = judge.Fails(judge.Of(seen));
-    const bool is_named =
-        seen.clause == clause && (fails || seen.conformity == Conformity::kDeparts);
-    // After a crash or hang that corosync's library has too, show the last departure.
-    const bool is_end = breaks_down && seen.conformity == Conformity::kDeparts;
-    if (is_named || (!has_failure && (fails || is_end))) shown = std::move(seen);
-    has_failure = has_failure || fails;
-    if (is_named) break;
+  if (ended->corosync_failed) {
+    run.status = kProblem;
+    run.message = "corosync itself failed during the run; see the messages above";
+  } else if (run.status != kConforms && options.expect.empty()) {
+    run.message = options.run.plan + ": the run ended with " + ended->ending.text +
+                  "; `cmapsim run --plan` shows the details";
   }
-  if (!shown) return {};
-  Failure failure = FailureOf(plan, trace, *shown, output);
-  if (breaks_down) failure.stack = CrashStackOf(target, plan);
-  return fmt::format("cmapsim: note: {}: {}\n{}", shown->clause, failure.headline,
-                     Trimmed(failure.Text("  "), "\n"));
+  return run;
 }
 
-// `after_trace` gets what is to be said once the trace is printed.
-ErrorOr<std::string> Replay(const ReplayOptions& options, std::string& after_trace) {
-  if (!options.program.empty()) return ReplayProgram(options);
-  const auto plan = ReadPlan(options.run.plan);
+// Gives the run the status and the message of the verdict on it.
+void AddVerdict(const ErrorOr<ReplayVerdict>& verdict, Replayed& run) {
+  run.status = !verdict ? kProblem : verdict->is_finding ? kFinding : kConforms;
+  if (!verdict) {
+    run.message = verdict.error();
+  } else if (!verdict->description.empty()) {
+    run.message = (verdict->is_finding ? "finding: " : "known departure: ") + verdict->description;
+  }
+}
+
+ErrorOr<Replayed> ReplayLibrary(const ReplayOptions& options) {
+  // With --expect the verdict is only a note, which is not worth the time for a longer trace.
+  constexpr size_t kLongestTraceOfNote = size_t{8} << 20;
+  const std::string& path = options.run.plan;
+  const auto text = ReadPlanFile(path);
+  if (!text) return Error("plan " + path + ": " + text.error());
+  const auto plan = PlanOfText(*text, path);
   if (!plan) return Error(plan.error());
-  const auto setup = PrepareTestSetup(options.run);
+  const auto judge = ReplayJudge::For(*text, *plan, options.run, options.expectations);
+  if (!judge) return Error(judge.error());
+  auto setup = PrepareTestSetup(options.run);
   if (!setup) return Error(setup.error());
+  ApplyStatedVersions(judge->expectations(), setup->library);
   const auto target = OpenTargetOf(*setup, options.run, *plan);
   if (!target) return Error(target.error());
   if (plan->generated && (*target)->info().real_time)
     Inform(
         "cmapsim: note: runs in real time have no file overlay, so this run can change real files");
   const TraceLevel level = options.level == "api" ? TraceLevel::kApi : TraceLevel::kHost;
-  const auto trace = options.debug.any() ? RunPlanInGdb(**target, *plan, level, options.debug.place)
-                                         : ErrorOr<std::string>((*target)->Run(*plan, level));
+  const auto trace = (*target)->Run(*plan, level);
   if (!trace) return Error(trace.error());
-  PrintPlanNotes(options.run.plan, *plan, *trace, PlanUseForLibrary(*setup, **target, level));
-  if (const auto ending = EndingOf(*trace); ending && ending->kind == EndingKind::kLimit) {
-    Inform("cmapsim: note: " + options.run.plan + ": " +
-           std::string(ExplainReachedLimit(ending->detail)));
+  Replayed run = {std::string(*trace)};
+  PrintPlanNotes(path, *plan, run.trace, PlanUseForLibrary(*setup, **target, level));
+  if (const auto ending = EndingOf(run.trace); ending && ending->kind == EndingKind::kLimit) {
+    Inform("cmapsim: note: " + path + ": " + std::string(ExplainReachedLimit(ending->detail)));
+    run.status = kProblem;
+    run.message = path + ": the run is not complete: it ended with " + std::string(ending->words);
+  } else if (options.expect.empty() || run.trace.size() <= kLongestTraceOfNote) {
+    AddVerdict(judge->VerdictOn(**target, run.trace), run);
   }
-  if (!options.debug.any()) after_trace = NoteOnFailure(options, **target, *plan, *trace);
-  return *trace;
+  if (!options.debug.any()) return run;
+  // The status stays that of the run above, because the user may end or change the run in gdb.
+  auto debugged = RunPlanInGdb(**target, *plan, level, options.debug.place);
+  if (!debugged) return Error(debugged.error());
+  run.trace = std::move(*debugged);
+  return run;
 }
 
-int Run(const ReplayOptions& options) {
+int Run(ReplayOptions options) {
   if (auto known = CheckExpectation(options.expect); !known) return FailWith(known.error());
-  std::string failure;
-  const auto trace = Replay(options, failure);
-  if (!trace) return FailWith(trace.error());
-  const std::string digest = TraceDigest(*trace);
-  if (auto written = WriteOutput({}, *trace + "digest " + digest + "\n"); !written) {
+  options.run.target.versioned = options.expect.empty();  // only a verdict depends on the version
+  const auto run = options.program.empty() ? ReplayLibrary(options) : ReplayProgram(options);
+  if (!run) return FailWith(run.error());
+  const std::string digest = TraceDigest(run->trace);
+  if (auto written = WriteOutput({}, run->trace + "digest " + digest + "\n"); !written) {
     return FailWith(written.error());
   }
-  if (!failure.empty()) Inform(failure);
-  const auto ending = EndingOf(*trace);
-  if (options.expect.empty() && ending && ending->kind == EndingKind::kLimit) {
-    return FailWith(options.run.plan + ": the run is not complete: it ended with " +
-                    std::string(ending->words));
-  }
-  if (options.expect.empty() && ending && IsAbnormalEnding(*ending, !options.program.empty())) {
-    Inform("cmapsim: note: " + options.run.plan + ": the run ended with " +
-           std::string(ending->words) +
-           "; this does not affect the exit status unless you use --expect");
-  }
-  const std::string unexpected = DescribeUnexpectedResult(options, *trace, digest);
+  if (!run->message.empty())
+    Inform((options.expect.empty() ? "cmapsim: " : "cmapsim: note: ") + run->message);
+  if (options.expect.empty()) return run->status;
+  const std::string unexpected = DescribeUnexpectedResult(options, run->trace, digest);
   if (unexpected.empty()) return kConforms;
   static_cast<void>(FailWith(options.run.plan + ": " + unexpected));
   return kFinding;
@@ -232,7 +205,6 @@ int Run(const ReplayOptions& options) {
 
 Command AddReplay(CommandLine& line) {
   auto options = std::make_shared<ReplayOptions>();
-  options->run.target.versioned = false;
   CommandLine& replay = line.AddSubcommand("replay", "Run a plan and print its trace and digest");
   AddPlanOptions(replay, options->run);
   replay.AddChoice("--level", {"host", "api"}, options->level,
@@ -241,6 +213,10 @@ Command AddReplay(CommandLine& line) {
   replay.AddOption("--expect", "ENDING|DIGEST", options->expect,
                    "Exit with 1 unless the run has this ending, such as finished or \"crash "
                    "SIGSEGV\", or its trace has this digest");
+  replay.AddOption(
+      "--expectations", takes::kInputFile, options->expectations,
+      "File of known departures, as for the search that saved the plan (default: those "
+      "of corosync)");
   replay.AddOption("--config", takes::kInputFile, options->configuration,
                    "Configuration file for --corosync; can be used only with a program");
   AddDebugOptions(replay, options->debug);
@@ -249,8 +225,9 @@ Command AddReplay(CommandLine& line) {
   replay.SetFooter(
       "To use a program as the client instead of the plan's steps, append -- PROGRAM ARG...\n\n"
       "Exit status:\n"
-      "  0  the run matches --expect; without --expect, the plan ran (a crash also gives 0)\n"
-      "  1  the run does not match --expect\n"
+      "  0  the run has no finding; with --expect, the run matches\n"
+      "  1  a violated clause, crash or hang that is no known departure, or a program that fails\n"
+      "     as in `cmapsim run`; with --expect, the run does not match\n"
       "  2  a usage error or a bad plan; without --expect, also a run that reached a limit\n\n"
       "Examples:\n"
       "  cmapsim replay fixtures/plans/scenarios/event-after-a-day.yaml\n"

@@ -10,12 +10,13 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/debug/crash_stack.h"
 #include "conformance/generate/scenarios.h"
 #include "conformance/programs/report/program_results.h"
 #include "conformance/report/progress.h"
 #include "conformance/sweep/known.h"
 #include "conformance/sweep/report.h"
-#include "sim/core/files/read_file.h"
+#include "conformance/targets/replay_command.h"
 #include "sim/core/match/glob.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -27,6 +28,7 @@
 #include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/core/search/plan_directory.h"
 #include "tools/commands/core/target/identity.h"
+#include "tools/commands/core/target/own_command.h"
 #include "tools/commands/core/target/target_options.h"
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/plan_notes.h"
@@ -46,13 +48,6 @@ struct SweepCommandOptions {
   // Its `pairs`, `every_point`, `transport` and file of expectations are for plans, too.
   ProgramSweepLine of_program;
 };
-
-ErrorOr<KnownFindings> ReadKnownFindings(const std::string& path) {
-  if (path.empty()) return CorosyncKnownFindings();
-  auto text = ReadFile(path);
-  if (!text) return Error("--expectations=" + path + ": " + text.error());
-  return LoadKnownFindings(*text, path);
-}
 
 ErrorOr<std::vector<Scenario>> ChooseScenarios(const SweepCommandOptions& options) {
   const auto glob = Glob::Parse(options.scenario.empty() ? "*" : options.scenario);
@@ -147,14 +142,16 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
   if (auto ready = CheckSearchOptions(search); !ready) return Error(ready.error());
   const auto scenarios = ChooseScenarios(options);
   if (!scenarios) return Error(scenarios.error());
-  const auto known = ReadKnownFindings(options.of_program.program.expectations.file);
+  const std::string& file = options.of_program.program.expectations.file;
+  const auto known = ReadSweepExpectations(file);
   if (!known) return Error(known.error());
+  OptionOfExpectations() = PathOptionWord("--expectations", file);
   const auto setup = PrepareTestSetup(options.target);
   if (!setup) return Error(setup.error());
   SweepOptions sweep;
   sweep.pairs = options.of_program.pairs;
-  const std::string& file = options.of_program.program.expectations.file;
-  sweep.is_corosync = file.empty() || IsFileOfCorosync(ReadFile(file).value_or(""));
+  sweep.is_corosync = known->is_corosync;
+  sweep.crash_stack = &CrashStackOf;
   sweep.choice.robustness = !options.documented_only;
   sweep.choice.wrong_service = options.wrong_service;
   sweep.every_point = options.of_program.every_point;
@@ -174,7 +171,7 @@ ErrorOr<int> Sweep(const SweepCommandOptions& options) {
     const auto said = PrintNotesOnPlans(*scenarios, *setup, transports.front());
     if (!said) report->problem = said.error();
   }
-  MarkKnown(*report, *known);
+  MarkKnown(*report, known->findings);
   TargetInfo info;
   info.library = setup->library.path;
   info.library_sha256 = setup->library.sha256;

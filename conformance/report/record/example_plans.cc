@@ -79,7 +79,8 @@ class ExampleChooser {
     plan.plan = path;
     const bool is_written = FindWrittenPlan(path) != nullptr;
     // Do not make a written plan's path absolute: it is relative to the root of the sources.
-    plan.replay = is_written ? OwnCommand() + " replay " + OptionOf(report_.target) + " " + path
+    plan.replay = is_written ? OwnCommand() + " replay " + OptionOf(report_.target) +
+                                   OptionOfExpectations() + " " + path
                              : ReplayCommand(report_.target, path);
     const std::string& text = TextOf(path);
     if (text.empty() || text.size() > kMostExampleBytes) return plan;

@@ -12,7 +12,7 @@
 //       cmap.c:12: adjust: Assertion `step > 0' failed.
 //
 // `replay` prints it on standard error, for the clause for which the plan was saved, or otherwise
-// for the first failure that corosync's library does not have.
+// for the first failure that is no known departure.
 #pragma once
 
 #include <string>

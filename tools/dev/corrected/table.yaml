@@ -271,13 +271,13 @@
   proofs:
     - finding: cmap_get with a huge length overwrites the heap of the daemon
       plan: tools/dev/corrected/plans/length-wraps-around.yaml
-      command: &live replay --level=api --corosync={build} {plan}
-      genuine: {status: 0, has: '> 3 get', lacks: < 4 CS_OK}
+      command: &live replay --level=api --expect=finished --corosync={build} {plan}
+      genuine: {status: 1, has: '> 3 get', lacks: < 4 CS_OK}
       corrected: {status: 0, has: < 4 CS_OK type=string len=16385}
     - finding: cmap_get with a large buffer never returns
       plan: fixtures/plans/expectations/get-huge-buffer.yaml
       command: *live
-      genuine: {status: 0, has: = stall}
+      genuine: {status: 1, has: = stall}
       corrected: {status: 0, has: '< 2 CS_OK type=uint8 len=1 value=uint8:1'}
 
 - name: stats-buffer-length
@@ -320,7 +320,7 @@
     - finding: cmap_get of a statistic overflows a small buffer
       plan: fixtures/plans/defects/statistics-beyond-buffer.yaml
       command: *live
-      genuine: &crash {status: 0, has: = crash SIGSEGV}
+      genuine: &crash {status: 1, has: = crash SIGSEGV}
       corrected: {status: 0, has: < 2 CS_ERR_INVALID_PARAM}
     - finding: Tracking a procname statistic crashes the daemon
       plan: tools/dev/corrected/plans/tracked-procname.yaml
@@ -441,7 +441,7 @@
   proofs:
     - finding: A key name that is too long keeps the connection open
       plan: fixtures/plans/defects/connection-left-open.yaml
-      command: replay --library={build} {plan}
+      command: replay --expect=finished --library={build} {plan}
       genuine: {status: 0, has: left fds=1}
       corrected: {status: 0, has: left fds=0}
 
@@ -462,8 +462,8 @@
     - finding: cmap_initialize_map leaks its connection when it fails
       plan: fixtures/plans/run/busy-map-stays-connected.yaml
       command: replay {plan} -- {build}/tools/corosync-cmapctl -g totem.version
-      genuine: {status: 0, has: left fds=1}
-      corrected: {status: 0, has: left fds=0}
+      genuine: {status: 1, has: left fds=1}
+      corrected: {status: 1, has: left fds=0}
 
 - name: cmapctl-cut-short
   subject: 'cmapctl: Do not take an error for the end of the keys'

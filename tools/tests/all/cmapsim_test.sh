@@ -224,8 +224,15 @@ prints 'finding: left open: connections: cmap_get: host.malloc.errno: shm'
 first=$out
 call 1 "${sweep[@]}" --expectations="$work/nothing-known.yaml" --jobs=1
 [[ $out == "$first" ]] || fail "$last" 'other jobs, other results'
-call 0 replay "$work/found/sweep/left-open-connections-cmap_get-host.malloc.errno-ENOMEM-shm.yaml"
+swept=$work/found/sweep/left-open-connections-cmap_get-host.malloc.errno-ENOMEM-shm.yaml
+eval "call 1 $(sed -n 's/^# replay: cmapsim //p' "$swept")"
 prints '* 0 host.malloc.errno'
+says 'finding: left open: connections: cmap_get'
+call 0 replay "$swept"
+says 'known departure: left open'
+call 2 sweep --transport=shm --library="$wrong/crashes.so" "$plans/scenarios/backlog.yaml"
+says 'ends with crash even without faults'
+says cmap_dispatch
 
 test_case 'sweep and shrink have the notes of replay'
 write_plan 'steps: [{op: initialize}, {op: set, by: peer, after: 1h, key: test.a, value: uint8:1}]'
@@ -254,7 +261,7 @@ says ' = crash'
 printf '%s\n' "$out" >"$work/small.yaml"
 # This library crashes at the fifth callback.
 (($(grep -c 'op: ' "$work/small.yaml") <= 10)) || fail "$last" 'is not small' "$out"
-call 0 replay --library="$wrong/crashes.so" "$work/small.yaml"
+call 1 replay --library="$wrong/crashes.so" "$work/small.yaml"
 prints '= crash'
 call 1 shrink --library="$wrong/crashes.so" --c-program="$work/small.c" "$work/small.yaml"
 grep -q 'cmap_dispatch(connection\[0\], CS_DISPATCH_ALL)' "$work/small.c" || fail "$last" "$(<"$work/small.c")"
@@ -273,7 +280,7 @@ root=$OLDPWD
 clause=--clause=cmap_initialize.several
 call 0 check "${small[@]}" "$clause"
 prints 'libcmap, simulated, shm: conforms'
-[[ -z $err || $err == 'libcmap, simulated, shm ...' ]] || fail "$last" 'expected the target alone on standard error' "$err"
+[[ -z $err ]] || fail "$last" 'expected nothing on standard error' "$err"
 [[ $out != *$'\x1b'* ]] || fail "$last" 'colours where there is no terminal'
 [[ ! -e cmapsim-findings ]] || fail "$last" 'a directory of findings without a finding'
 
@@ -315,7 +322,9 @@ one_failure=(check "${small[@]}" --clause=cmap_initialize.handle_identifies --li
 call 1 "${one_failure[@]}" --findings=elsewhere
 [[ -d elsewhere ]] || fail "$last" '--findings was not used'
 grep -q '^# clause: cmap_initialize.handle_identifies' "$plan" || fail "$last" "no clause in $plan"
-call 0 replay --library="$root/$wrong/same_handle.so" "$plan"
+call 1 replay --library="$root/$wrong/same_handle.so" "$plan"
+says 'finding: cmap_initialize.handle_identifies'
+call 0 replay "$plan"
 TEST_UNDECLARED_OUTPUTS_DIR=$work/outputs call 1 "${one_failure[@]}"
 [[ -d $work/outputs/cmapsim-findings ]] || fail "$last" 'TEST_UNDECLARED_OUTPUTS_DIR was not used'
 
@@ -363,6 +372,8 @@ call 125 check --library="$work/text.so" --bisect
 call 1 "${one_failure[@]}" --bisect
 
 test_case 'replay as a regression test'
+call 0 replay "$root/fixtures/plans/defects/shortcut-without-place.yaml"
+says 'known departure: undocumented.null_output'
 plan=fixtures/plans/scenarios/event-after-a-day.yaml
 call 0 replay --expect=finished "$root/$plan"
 digest=$(tail -n 1 "$work/out")

@@ -129,7 +129,7 @@ for target in simulated_socket live_shm; do
   prints 'violates cmap_dispatch.'
   prints $'stack:\n  in cmap_dispatch at '
   prints '> - {op: dispatch'
-  eval "call 0 $(sed -n 's/^replay: cmapsim //p' <<<"$out")"
+  eval "call 1 $(sed -n 's/^replay: cmapsim //p' <<<"$out")"
   prints '= crash SIGSEGV'
 done
 finish

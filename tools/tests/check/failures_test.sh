@@ -34,7 +34,7 @@ plant 'assert(step > 0 && "never negative")'
 call 1 "${adjusting[@]}" --update-expectations="$work/all.yaml"
 says 'so it hides every crash that violates cmap_dec.returns'
 for again in '' "$(sed -n 's/^replay: cmapsim //p' <<<"$err" | head -n 1)"; do
-  [[ -z $again ]] || eval "call 0 $again"
+  [[ -z $again ]] || eval "call 1 $again"
   says ': cmap_dec crashes with SIGABRT'
   says '> - {op: dec, '
   says '"never negative"'"' failed"
@@ -48,7 +48,7 @@ says 'so it hides every crash that violates cmap_dec.returns'
 write_plan "steps: [{op: initialize}, $(printf '{op: inc, key: test.a}, %.0s' {1..200})
   {op: track_add, key: test.b, track: [add], on_callback: [{nth: 1, steps: [{op: dec, key: test.b}]}]},
   {op: set, key: test.b, value: 'uint8:1'}, {op: dispatch, mode: ONE}]"
-call 0 replay "$library" "$work/plan.yaml"
+call 1 replay "$library" "$work/plan.yaml"
 [[ $err == *' more lines'*'>  '*'{op: dec, '*'# crash SIGABRT'* ]] || fail "$last" 'no marked step' "$err"
 
 test_case 'one fault is one cause and one entry, whatever the function'
@@ -159,7 +159,7 @@ call 0 "${check[@]}" --cases=1 --clause=undocumented.recorded_runs
 plant '++calls'
 write_plan 'faults: [{fault: host.malloc.errno, errno: ENOMEM, from: 7}]
 steps: [{op: initialize}, {op: inc, key: test.a}]'
-if "$cmapsim" replay --service=corosync "$work/plan.yaml" >/dev/null 2>&1; then
+if "$cmapsim" replay --service=corosync --expect=finished "$work/plan.yaml" >/dev/null 2>&1; then
   call 0 replay --service=corosync --expect=finished "$library" "$work/plan.yaml"
 fi
 finish

@@ -64,4 +64,34 @@ test_case "a dispatch that waits for it is no deadlock, also on the machine's cl
 { tracks && sets {1..40} && for _ in {1..40}; do steps 'dispatch, mode: ONE'; done; } | plan shm
 call 0 replay --service=corosync --real-time --expect=finished "$work/plan.yaml"
 
+test_case 'a daemon is judged by the keys that its release protects'
+# imitate VERSION KEY: makes a copy of the daemon with that version, which protects that key in
+# place of totem.rrp_mode. Both texts keep their length.
+imitate() {
+  FROM=$installed TO=$1 KEY=$2 perl -0777 -pe \
+    's/\Q$ENV{FROM}\E\0/$ENV{TO}\0/g; s/totem\.rrp_mode\0/pack "a15", $ENV{KEY}/ge' "$corosync" >"$work/imitation"
+  chmod +x "$work/imitation"
+}
+installed=$("$corosync" -v | sed -n "s/.*version '\(.*\)'.*/\1/p")
+[[ $installed == 3.1.[5-9] ]] || skip_rest "corosync $installed cannot be made to imitate another release"
+check=(check --corosync="$work/imitation" --service=corosync --transport=shm --shrink-seconds=0
+  --clause='cmap_set.re*' --cases=60 --findings="$work/findings")
+imitate 3.2.0 totem.ip_dscp
+call 0 "${check[@]}"
+[[ $out != *'newest known'* ]] || fail "$last" "$out"
+imitate 9.0.0 totem.ip_dscp
+call 0 "${check[@]}"
+prints 'corosync 9.0.0 is newer than'
+write_plan 'corosync: installed
+steps: [{op: initialize}, {op: set, key: totem.ip_dscp, value: uint8:1}]'
+mkdir "$work/bin" && cp "$work/imitation" "$work/bin/corosync"
+PATH=$work/bin:$PATH call 0 replay "$work/plan.yaml"
+prints '< 1 CS_ERR_ACCESS'
+says 'the installed corosync 9.0.0 is newer than'
+imitate 9.0.0 totem.rrp_mode
+call 1 replay --corosync="$work/imitation" "$work/plan.yaml"
+imitate "$installed" totem.ip_dscp
+call 1 "${check[@]}"
+prints 'does not conform: 1 clause: cmap_set.read_only'
+
 finish

@@ -163,7 +163,7 @@ opens() {
 call 1 check --library=fixtures/wrong/dec_does_nothing.so --service=sim --transport=shm --cases=100 \
   --clause=cmap_dec.decreases --findings="$work/findings"
 commands 'info symbol $pc'
-opens 0
+opens 1
 [[ $out =~ cmap_dec[^$'\n']*dec_does_nothing.so ]] || fail "$last" "$out"
 printf 'cmapsim: 1\nfaults: [{fault: host.connect.errno, errno: EACCES}]\nsteps: [{op: initialize}]\n' >"$work/plan.yaml"
 call 0 replay --gdb=fault "$work/plan.yaml"
@@ -188,7 +188,7 @@ if "$cmapsim" "${live[@]}" >"$work/alone"; then
   chmod +x "$work/daemon"
   write_plan 'steps: [{op: initialize}, {op: sleep, duration: 3s}, {op: dec, key: a.b}]'
   commands bt
-  call 0 "${live[@]}" --gdb --corosync="$work/daemon"
+  call 1 "${live[@]}" --gdb --corosync="$work/daemon"
   prints '#0  CountAlarm'
 else
   echo 'SKIPPED: a live check cannot run here'

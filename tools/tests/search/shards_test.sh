@@ -115,7 +115,7 @@ test_case 'the shards of a check'
 check=(check --service=sim --transport=shm --cases=300 --clause='cmap_dec.*' --shrink-seconds=0
   --library="$root/fixtures/wrong/dec_does_nothing.so")
 adds_up 1 '.[] | [.results[] | select(.verdict == "fail") | .clause] | unique' "${check[@]}"
-replays 0 '[.[0].plans[] | select(.plan | contains("merged"))][0].replay'
+replays 1 '[.[0].plans[] | select(.plan | contains("merged"))][0].replay'
 jq '.[0].situations = []' 1.json >clean.json
 call 1 "${check[@]}" --shard=1/3 --baseline=clean.json
 call 2 "${check[@]}" --baseline=clean.json

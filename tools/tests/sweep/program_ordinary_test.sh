@@ -21,6 +21,11 @@ search 1 'hangs when app.level changes' sweep "${plan[@]}" --faults='peer set ui
 search 0 'fails when app.level becomes uint32:0' sweep "${plan[@]}" --faults='peer *' -- "$watcher" refuses
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: app.level, value: uint32:0, after: 1s}]\n' >"$work/zero.yaml"
 search 2 'fails even without faults: it ends with "crash SIGFPE' sweep --plan="$work/zero.yaml" -- "$watcher" crashes
+says cmap_dispatch
+search 2 'watcher crashed:' fuzz --plan="$work/zero.yaml" -- sh -c "'$watcher' crashes || exit 1"
+says cmap_dispatch
+call 1 replay "$work/zero.yaml" -- "$watcher" crashes
+call 0 replay --expect=crash "$work/zero.yaml" -- "$watcher" crashes
 search 2 'does not support the system call io_uring_setup' sweep "${plan[@]}" -- "$watcher" needs_io_uring
 
 test_case 'a service that is not ready for long, and one that dies after a reply'

@@ -55,6 +55,8 @@ void DeclareReplayRules(CommandLine& line) {
   line.Excludes({"--service", "--service-command"}, {kWithProgram},
                 "use --corosync and --config to choose the service for a program");
   line.Excludes({"--real-time"}, {kWithProgram}, "use `cmapsim run --real-time` instead");
+  line.Excludes({"--expectations"}, {kWithProgram},
+                "use `cmapsim sweep --again` to judge a program by its expectations");
   line.Needs({"--core"}, {kWithProgram}, "core files are not supported for a library; use --gdb");
   line.Needs({"--config"}, {kWithProgram},
              "a plan that tests a library relies on corosync's default initial keys");

@@ -20,7 +20,12 @@ void WarnOfExcusedCrashes(const Expectations& expectations, const std::string& p
 }
 
 ErrorOr<Expectations> ReadExpectations(const std::string& path, bool concerns_service) {
-  if (path.empty()) return CorosyncExpectations();
+  if (path.empty()) {
+    Expectations shipped = CorosyncExpectations();
+    // Do not require compatibility of another service: it may differ where the pages say nothing.
+    if (concerns_service) shipped.compatible = false;
+    return shipped;
+  }
   auto text = ReadFile(path);
   if (!text) return Error("--expectations=" + path + ": " + text.error());
   auto expectations = LoadExpectations(*text, path);

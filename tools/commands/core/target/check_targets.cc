@@ -6,9 +6,11 @@
 #include "conformance/debug/crash_stack.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/daemon/service_offer.h"
+#include "conformance/targets/replay_command.h"
 #include "conformance/written/written_cases.h"
 #include "sim/world/corosync/build_environment.h"
 #include "tools/commands/core/search/expectations_file.h"
+#include "tools/commands/core/target/own_command.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -65,6 +67,7 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
   auto expectations = ReadExpectations(options.expectations, is_other);
   if (!expectations) return Error(expectations.error());
   expectations_ = std::move(*expectations);
+  OptionOfExpectations() = PathOptionWord("--expectations", options.expectations);
   TargetOptions target = options.target;
   target.served = options.service == "served";
   target.is_check = true;
@@ -92,8 +95,6 @@ ErrorOr<void> CheckTargets::Find(const CheckTargetOptions& options, int64_t case
                  ": the service does not support the transport \"" + options.transport +
                  "\"; omit --transport");
   }
-  // Do not require compatibility of another service: it may differ where the pages say nothing.
-  if (is_other && options.expectations.empty()) expectations_.compatible = false;
   ApplyStatedVersions(expectations_, setup_.library);
   if (options.service != "corosync" && !target.served && !is_other) {
     for (const Transport transport : transports) Add(transport, /*live=*/false, cases, jobs);
