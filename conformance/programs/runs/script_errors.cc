@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/programs/runs/processes.h"
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
@@ -272,8 +273,7 @@ std::optional<ScriptError> ErrorOfRust(std::span<const std::string> lines,
   const std::string file(TakeTo(place, ":"));
   // Rust prints a panic before `catch_unwind` catches it. The exit status shows whether it did,
   // unless the panic is in another thread, or the status may be that of another process.
-  const bool ends_run =
-      thread.find("thread 'main'") != thread.npos && run.trace.find(" | in ") == std::string::npos;
+  const bool ends_run = thread.find("thread 'main'") != thread.npos && ClientsIn(run.trace).empty();
   const bool is_caught =
       run.ending.kind == EndingKind::kExit && run.ending.status != kStatusOfPanic &&
       (ends_run || SourceOfScript(file).find("catch_unwind") != std::string::npos);

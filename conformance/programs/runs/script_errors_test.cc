@@ -101,7 +101,9 @@ TEST(ScriptErrors, OfRustAreCaughtIfTheMainThreadSurvives) {
   const std::string panic = " panicked at a.rs:8:20:\nattempt to add with overflow\n";
   EXPECT_EQ(Uncaught("thread 'main'" + panic, RunThatExitsWith(1)), "");
   EXPECT_NE(Uncaught("thread '<unnamed>'" + panic, RunThatExitsWith(1)), "");
-  EXPECT_NE(Uncaught("thread 'main'" + panic, RunThatExitsWith(1, "0 | in tool connect\n")), "");
+  EXPECT_NE(
+      Uncaught("thread 'main'" + panic, RunThatExitsWith(1, "0 | program tool other client\n")),
+      "");
 }
 
 TEST(ScriptErrors, AreCaughtWhereTheirTracebackBegins) {
