@@ -54,6 +54,8 @@
 namespace cmapsim {
 inline namespace kernel {
 
+struct Call;
+
 // How long a thread waits for the outside in one turn, if others wait for it too.
 inline constexpr int kOutsideSliceMs = 10;
 
@@ -87,6 +89,7 @@ struct OwnThread {
   ReadyWatches last_ready;
   bool lets_signals_in;  // the thread is in a call, and has not blocked signals yet (signals.h)
   uint64_t blocked;      // the program's signal mask, saved by BlockSignalsNow
+  Call* waiting_call;    // while it waits for descriptors (descriptors/held_files.h)
 };
 
 // The calling thread's private data.

@@ -18,6 +18,7 @@
 #include "sim/world/kernel/checkpoint/borrowed.h"
 #include "sim/world/kernel/checkpoint/checkpoint.h"
 #include "sim/world/kernel/checkpoint/notes.h"
+#include "sim/world/kernel/descriptors/held_files.h"
 #include "sim/world/kernel/descriptors/locks.h"
 #include "sim/world/kernel/descriptors/named_pipes.h"
 #include "sim/world/kernel/descriptors/timer_descriptors.h"
@@ -222,7 +223,7 @@ bool WaitInterrupted(const Call& call, uint32_t awaits, Nanos deadline, bool res
     return true;
   }
   // No check for signals after the wait: as on Linux, the caller first tries its call again.
-  Wait(awaits, deadline);
+  WaitWithFiles(call, awaits, deadline);
   return Me().closes;
 }
 
@@ -320,6 +321,7 @@ long Execute(Call& call) {
     if (socket == nullptr && result >= 0) NoteForCheckpoint(call);
     if (result < 0) GiveUpIfShortOfResources(call, -result);
     result = AnswerForSystemLog(call, result);
+    ReleaseHeldFiles();
     if (makes_events) NoteEvent();
     Own().makes_events = false;
   }

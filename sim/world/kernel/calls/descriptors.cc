@@ -26,6 +26,7 @@
 #include "sim/world/kernel/calls/calls.h"
 #include "sim/world/kernel/calls/network_calls.h"
 #include "sim/world/kernel/clock.h"
+#include "sim/world/kernel/descriptors/held_files.h"
 #include "sim/world/kernel/descriptors/known.h"
 #include "sim/world/kernel/descriptors/locks.h"
 #include "sim/world/kernel/descriptors/outside.h"
@@ -85,6 +86,7 @@ long AwaitInWorld(const Call& call, int fd, short events, Nanos deadline) {
     if (TheClock().now >= deadline) return -EAGAIN;
     ExpectWakeup(fd, events);
     if (wait.IsInterrupted(call, deadline)) return -EINTR;
+    if (!HeldFiles().empty()) fd = call.Int(0);
   } while (!IsReady(fd, events));
   return 0;
 }
@@ -124,10 +126,10 @@ long WriteFrom(int fd, std::span<const iovec> parts, uint64_t done) {
 
 // A write of more than a pipe or socket may have space for.
 long WriteInParts(const Call& call, std::span<const iovec> parts, uint64_t size) {
-  const int fd = call.Int(0);
   std::optional<Nanos> deadline;
-  DescriptorWait wait(fd, POLLOUT);
+  DescriptorWait wait(call.Int(0), POLLOUT);
   for (uint64_t written = 0;;) {
+    const int fd = call.Int(0);
     const long result = WriteFrom(fd, parts, written);
     if (result == -EPIPE) ++TheScheduler().signals;
     if (result > 0) {
@@ -236,6 +238,11 @@ void TranslateSignals(const Call& call, uint64_t size) {
 void FillWithRandom(void* to, uint64_t size) {
   auto* const bytes = static_cast<unsigned char*>(to);
   for (uint64_t i = 0; i < size; ++i) bytes[i] = static_cast<unsigned char>(RandomNumber());
+}
+
+void PrepareToClose(uint32_t first, uint32_t last) {
+  HoldForWaitingCalls(first, last);
+  InvalidateDescriptors(first, last);
 }
 
 // libqb reserves 3 MiB for each connection and uses a few pages. Allocating and freeing the rest
@@ -440,9 +447,9 @@ long GetRandom(Call& call) {
 }
 
 long Close(Call& call) {
-  if (IsOwnDescriptor(call.Int(0))) return -EBADF;
   const auto fd = static_cast<uint32_t>(call.Int(0));
-  if (call.number == SYS_close) InvalidateDescriptors(fd, fd);
+  if (IsOwnDescriptor(call.Int(0)) || NextDuplicate(fd) == fd) return -EBADF;
+  if (call.number == SYS_close) PrepareToClose(fd, fd);
   const long result = call.Pass();
   Wake(kData | kSpace);
   return result;
@@ -452,7 +459,9 @@ long CloseRange(Call& call) {
   const uint64_t last = std::min<uint64_t>(call.arguments[1] & 0xffffffff, INT32_MAX);
   uint64_t first = call.arguments[0] & 0xffffffff;
   if (first > last) return -EINVAL;
-  InvalidateDescriptors(static_cast<uint32_t>(first), static_cast<uint32_t>(last));
+  const bool closes = (call.arguments[2] & CLOSE_RANGE_CLOEXEC) == 0;
+  (closes ? PrepareToClose : InvalidateDescriptors)(static_cast<uint32_t>(first),
+                                                    static_cast<uint32_t>(last));
   if ((call.arguments[2] & CLOSE_RANGE_UNSHARE) != 0) DisableDescriptorCache();
   const auto own = static_cast<uint64_t>(FirstOwnDescriptor());
   if (first < own && last >= own) {
@@ -460,7 +469,13 @@ long CloseRange(Call& call) {
     if (result < 0) return result;
   }
   if (last >= own) first = std::max<uint64_t>(first, kMemoryFd + 1);
-  const long result = first <= last ? Syscall(call.number, first, last, call.arguments[2]) : 0;
+  long result = 0;
+  while (first <= last && result == 0) {
+    const uint64_t kept = NextDuplicate(static_cast<uint32_t>(first));
+    if (kept > first)
+      result = Syscall(call.number, first, std::min(last, kept - 1), call.arguments[2]);
+    first = kept + 1;
+  }
   Wake(kData | kSpace);
   return result;
 }
@@ -468,7 +483,7 @@ long CloseRange(Call& call) {
 long Duplicate(Call& call) {
   if (IsOwnDescriptor(call.Int(1))) return -EBADF;
   const auto fd = static_cast<uint32_t>(call.Int(1));
-  InvalidateDescriptors(fd, fd);
+  PrepareToClose(fd, fd);
   const long result = call.Pass();
   Wake(kData | kSpace);
   return result;

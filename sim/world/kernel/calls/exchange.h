@@ -22,10 +22,10 @@ inline namespace kernel {
 // result is not -EAGAIN, the socket's timeout passes, or a signal interrupts the wait.
 template <typename Try>
 long Exchange(const Call& call, int flags, bool sends, Try attempt) {
-  const int fd = call.Int(0);
   Nanos deadline = 0;
-  DescriptorWait wait(fd, sends ? POLLOUT : POLLIN);
+  DescriptorWait wait(call.Int(0), sends ? POLLOUT : POLLIN);
   for (bool first = true;; first = false) {
+    const int fd = call.Int(0);  // a wait may change it (descriptors/held_files.h)
     const long result = attempt();
     if (result != -EAGAIN || (flags & MSG_DONTWAIT) != 0 || IsNonblocking(fd)) return result;
     if (IsOutside(fd)) {

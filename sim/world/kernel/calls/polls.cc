@@ -16,11 +16,14 @@
 
 #include "sim/world/kernel/calls/calls.h"
 #include "sim/world/kernel/clock.h"
+#include "sim/world/kernel/descriptors/held_files.h"
+#include "sim/world/kernel/descriptors/known.h"
 #include "sim/world/kernel/descriptors/outside.h"
 #include "sim/world/kernel/descriptors/wakeups.h"
 #include "sim/world/kernel/network/readiness.h"
 #include "sim/world/kernel/proc/process_table.h"
 #include "sim/world/kernel/scheduler.h"
+#include "sim/world/kernel/signals.h"
 #include "sim/world/kernel/syscall.h"
 
 namespace cmapsim {
@@ -70,6 +73,9 @@ long RepeatPollingUntil(const Call& call, uint32_t awaits, Nanos deadline, Look 
     if (idle && !outside) ExpectWakeup(*idle);
     if (WaitInterrupted(call, outside ? awaits | kOutside : awaits, deadline, false)) return -EINTR;
   }
+  // Even without a wait, ppoll and pselect take a signal that only their own mask lets in.
+  const bool is_epoll = call.number == SYS_epoll_pwait || call.number == SYS_epoll_pwait2;
+  if (!waits && call.has_own_mask && !is_epoll && TakeSignals(call).ran) return -EINTR;
   if (!waits) ChargeEmptyPoll();
   return 0;
 }
@@ -80,6 +86,17 @@ Call WithMask(const Call& call, const SignalMask* mask) {
   if (mask != nullptr) masked.blocked = *mask;
   masked.has_own_mask = masked.blocked != call.blocked;
   return masked;
+}
+
+// Whether a file is ready that the waiting poll(2) has begun with, even if its descriptor is
+// closed. Only then does Linux look at the descriptors again.
+bool IsPollWoken(std::span<const pollfd> polled) {
+  return std::ranges::any_of(polled, [](pollfd one) {
+    for (const HeldFile& file : HeldFiles()) {
+      if (one.fd == file.closed) one.fd = file.duplicate;
+    }
+    return CorrectPoll({&one, 1}, Syscall(SYS_poll, &one, 1, 0)) != 0;
+  });
 }
 
 long PollUntil(const Call& call, Nanos deadline) {
@@ -97,13 +114,18 @@ long PollUntil(const Call& call, Nanos deadline) {
     if ((polled[i].events & POLLOUT) != 0) awaits |= kSpace;
   }
   const auto look = [&](int really_ms, IdleDescriptors& idle) {
+    const bool holds = !HeldFiles().empty();
+    if (holds && TheClock().now < deadline && !IsPollWoken({polled, count})) return 0L;
     const long ready = Syscall(SYS_poll, polled, count, really_ms);
-    if (ready == 0 && all_read) idle = {polled, count};
+    if (ready == 0 && all_read && !holds) idle = {polled, count};
     return CorrectPoll({polled, count}, ready);
   };
-  return RepeatPollingUntil(call, awaits, deadline, look, [&] {
+  const long result = RepeatPollingUntil(call, awaits, deadline, look, [&] {
     return std::ranges::any_of(std::span(polled, count), &LeadsOutside, &pollfd::fd);
   });
+  if (result != -EINTR || HeldFiles().empty()) return result;
+  const long ready = CorrectPoll({polled, count}, Syscall(SYS_poll, polled, count, 0));
+  return ready > 0 ? ready : result;
 }
 
 bool AnyLeadsOutside(int count, const SelectedSets& sets) {
@@ -111,6 +133,46 @@ bool AnyLeadsOutside(int count, const SelectedSets& sets) {
     if ((sets[0][fd] || sets[1][fd]) && LeadsOutside(fd)) return true;
   }
   return false;
+}
+
+long SelectOnce(int count, const SelectedSets& wanted, SelectedSets& found, int really_ms) {
+  found = wanted;
+  timeval timeout = {0, suseconds_t{really_ms} * 1000};
+  return CorrectSelect(count, wanted, found,
+                       Syscall(SYS_select, count, &found[0], &found[1], &found[2],
+                               really_ms < 0 ? nullptr : &timeout));
+}
+
+// The same as IsPollWoken for select(2).
+bool IsSelectWoken(int count, SelectedSets wanted) {
+  for (const HeldFile& file : HeldFiles()) {
+    if (std::cmp_greater_equal(file.duplicate, wanted[0].size())) return true;
+    count = std::max(count, file.duplicate + 1);
+    for (auto& set : wanted) {
+      set[file.duplicate] = set[file.closed];
+      set[file.closed] = false;
+    }
+  }
+  SelectedSets found;
+  return SelectOnce(count, wanted, found, 0) != 0;
+}
+
+// Linux reports a descriptor as ready if it was closed during the wait.
+long SelectAfterClose(int count, const SelectedSets& wanted, SelectedSets& found) {
+  SelectedSets open = wanted;
+  for (const HeldFile& file : HeldFiles()) {
+    if (FactsOf(file.closed).is_open) continue;
+    for (auto& set : open) set[file.closed] = false;
+  }
+  long ready = SelectOnce(count, open, found, 0);
+  for (size_t i = 0; ready >= 0 && i < found.size(); ++i) {
+    for (const HeldFile& file : HeldFiles()) {
+      if (wanted[i][file.closed] == open[i][file.closed]) continue;
+      found[i][file.closed] = true;
+      ++ready;
+    }
+  }
+  return ready;
 }
 
 long SelectUntil(const Call& call, Nanos deadline) {
@@ -125,12 +187,9 @@ long SelectUntil(const Call& call, Nanos deadline) {
   }
   SelectedSets found = wanted;
   const auto look = [&](int really_ms, IdleDescriptors& /*idle*/) {
-    found = wanted;
-    timeval timeout = {0, suseconds_t{really_ms} * 1000};
-    const auto set = [&](size_t i) { return sets[i] == nullptr ? nullptr : &found[i]; };
-    return CorrectSelect(
-        count, wanted, found,
-        Syscall(SYS_select, count, set(0), set(1), set(2), really_ms < 0 ? nullptr : &timeout));
+    if (HeldFiles().empty()) return SelectOnce(count, wanted, found, really_ms);
+    const bool is_woken = TheClock().now >= deadline || IsSelectWoken(count, wanted);
+    return is_woken ? SelectAfterClose(count, wanted, found) : 0;
   };
   const long result =
       RepeatPollingUntil(call, sets[1] != nullptr ? kData | kSpace : kData, deadline, look,
@@ -230,16 +289,18 @@ long EpollWait(Call& call) {
   const bool exact = call.number == SYS_epoll_pwait2;
   if (exact && !IsTimeout(call.Pointer<timespec>(3))) return -EINVAL;
   const Nanos deadline = exact ? After(call.Pointer<timespec>(3)) : AfterMs(call.Int(3));
-  const pollfd instance = {call.Int(0), POLLIN, 0};
+  Call masked = WithMask(call, mask);
+  pollfd instance = {-1, POLLIN, 0};
   const auto look = [&](int really_ms, IdleDescriptors& idle) {
-    Me().epoll = call.Int(0) + 1;
+    instance.fd = masked.Int(0);  // a wait may change it (descriptors/held_files.h)
+    Me().epoll = instance.fd + 1;
     Me().signals = TheScheduler().signals;
-    const TakenEvents taken = TakeEventsOrRepeatAnswer(call, really_ms);
+    const TakenEvents taken = TakeEventsOrRepeatAnswer(masked, really_ms);
     if (taken.is_idle) idle = {&instance, 1};
     return taken.count;
   };
-  const long result = RepeatPollingUntil(WithMask(call, mask), epoll_awaits, deadline, look, [&] {
-    return epoll_has_led_outside && (!TheConfig().shares_pipes || LeadsOutside(call.Int(0)));
+  const long result = RepeatPollingUntil(masked, epoll_awaits, deadline, look, [&] {
+    return epoll_has_led_outside && (!TheConfig().shares_pipes || LeadsOutside(instance.fd));
   });
   Me().epoll = 0;
   return result;

@@ -54,14 +54,14 @@ bool WaitsForRest(int fd, int flags, bool sends) {
 
 // sendto or recvfrom. On a blocking stream it repeats until all is sent, or read with MSG_WAITALL.
 long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t* size) {
-  const int fd = call.Int(0);
   const int flags = call.Int(3);
   auto* const bytes = call.Pointer<char>(1);
   const uint64_t wanted = call.arguments[2];
   uint64_t done = 0;
   for (;;) {
     const long result = Exchange(call, flags, sends, [&] {
-      return Syscall(call.number, fd, bytes + done, wanted - done, flags | MSG_DONTWAIT, address,
+      return Syscall(call.number, call.Int(0), bytes + done, wanted - done, flags | MSG_DONTWAIT,
+                     address,
                      sends ? static_cast<uint64_t>(size == nullptr ? 0 : *size)
                            : reinterpret_cast<uint64_t>(size));
     });
@@ -69,7 +69,7 @@ long ExchangeBytes(const Call& call, bool sends, const void* address, socklen_t*
     if (result <= 0) return done > 0 ? static_cast<long>(done) : result;
     done += static_cast<uint64_t>(result);
     Wake(sends ? kData : kSpace);
-    if (done >= wanted || !WaitsForRest(fd, flags, sends)) return static_cast<long>(done);
+    if (done >= wanted || !WaitsForRest(call.Int(0), flags, sends)) return static_cast<long>(done);
   }
 }
 
@@ -155,10 +155,10 @@ long Connect(Call& call) {
       error != 0) {
     return error;
   }
-  const int fd = call.Int(0);
-  const long flags = Syscall(SYS_fcntl, fd, F_GETFL);
+  const long flags = Syscall(SYS_fcntl, call.Int(0), F_GETFL);
   // Connect without blocking. EAGAIN then means that the listener's queue is full.
   return Exchange(call, 0, true, [&] {
+    const int fd = call.Int(0);
     const bool blocks = (flags & O_NONBLOCK) == 0;
     if (blocks) Syscall(SYS_fcntl, fd, F_SETFL, flags | O_NONBLOCK);
     const long result = Syscall(call.number, fd, &name.address, name.size);
@@ -170,10 +170,10 @@ long Connect(Call& call) {
 }
 
 long Accept(Call& call) {
-  const int fd = call.Int(0);
   const int flags = call.number == SYS_accept4 ? call.Int(3) : 0;
   if ((flags & ~(SOCK_CLOEXEC | SOCK_NONBLOCK)) != 0) return -EINVAL;
   const long waited = Exchange(call, 0, false, [&] {
+    const int fd = call.Int(0);
     return IsReady(fd, POLLIN) || LinuxOptionOf(fd, SO_ACCEPTCONN) == 0 ? 0 : -EAGAIN;
   });
   if (waited != 0) return waited;
