@@ -94,7 +94,7 @@ void WrapSignalHandler(int signal, bool without_handler) {
     return;
   g_earlier[static_cast<size_t>(signal)] = action;
   action.sa_sigaction = ReportAndForwardSignal;
-  action.sa_flags |= SA_SIGINFO;
+  action.sa_flags |= SA_SIGINFO | (signal == SIGSEGV ? SA_ONSTACK : 0);  // for a stack overflow
   Real().sigaction(signal, &action, nullptr);
 }
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Tests that what the machine denies cmapsim itself is no finding of a program of cmapsim-cc.
+# Tests that what the machine denies cmapsim itself is no finding of a program of cmapsim-cc, and
+# that the limits of the program's own stacks and locks are.
 set -uo pipefail
 # shellcheck source=testing/tests/cc_testing.sh
 source testing/tests/cc_testing.sh
@@ -26,6 +27,24 @@ test_case 'a search restarts before the records of finished threads fill the mem
 fuzz 0 pool 1200 -rss_limit_mb=100
 says 'restarting the fuzzer to release'
 says 'of 1200 inputs'
+
+test_case 'a thread gets the stack that it asks for'
+cmapsim-cc -o threads "$from/thread_limits.c" -lcmap || exit 1
+for kib in 512 1024; do
+  fuzz 1 threads 0 -- dispatches $kib
+  says 'stack-overflow'
+done
+fuzz 0 threads 30 -- dispatches 1100
+fuzz 0 threads 30 -- reads 16
+
+test_case 'a lock that cannot become free is a deadlock, even while another thread runs'
+for way in upgrades:pthread_rwlock_wrlock crosses:pthread_rwlock_rdlock flocks:flock; do
+  fuzz 77 threads 0 -- "${way%:*}"
+  says "task 0: ${way#*:}"
+done
+for way in awaits-reader awaits-flock; do
+  fuzz 0 threads 30 -- $way
+done
 
 test_case 'a program that is no fuzzer runs under fakeroot'
 command -v fakeroot >/dev/null || skip_rest 'install the package fakeroot'

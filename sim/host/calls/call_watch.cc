@@ -31,8 +31,6 @@ static_assert(static_cast<int>(Caller::kHarness) == SYSCALL_DISPATCH_FILTER_ALLO
 greg_t g_restorer = 0;
 constexpr size_t kRestorerSize = 10;
 
-void (*g_inspect_call)(const RealSystemCall&) = nullptr;
-
 // Whether a sanitizer makes this system call for itself, for example to start its symbolizer. It
 // exports no symbol for that code, but the linker places the code between the two functions above.
 bool IsSanitizersOwnCall(const RealSystemCall& call, const void* address) {
@@ -61,7 +59,7 @@ std::span<const char> CodeOfCLibrary() {
 
 long CarryOutWatchedCall(const RealSystemCall& call, const void* address) {
   if (IsSanitizersOwnCall(call, address)) return call.Make();
-  if (g_inspect_call != nullptr) g_inspect_call(call);
+  RequireExactCall(*g_host, call, address);
   if (g_host->code() == ClientCode::kFuzzTarget) return MakeSystemCallIfHarmless(*g_host, call);
   return IsCallOfRuntime(call, address) ? call.Make() : CarryOutSystemCall(*g_host, call);
 }
@@ -111,8 +109,6 @@ bool InstallHandler() {
 }  // namespace
 
 bool IsThisThreadWatched() { return t_is_watched; }
-
-void OnWatchedCallOfClient(void (*inspect)(const RealSystemCall&)) { g_inspect_call = inspect; }
 
 bool WatchThisThread(ClientCode code) {
   if (code == ClientCode::kLibrary && t_is_watched) return true;

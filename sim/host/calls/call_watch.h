@@ -17,8 +17,6 @@ inline namespace host {
 // Call this as the harness in each thread before it runs client code, and again after a fork.
 bool WatchThisThread(ClientCode code);
 [[nodiscard]] bool IsThisThreadWatched();
-// The function sees each watched call of a fuzzed client before it is made, and may end the run.
-void OnWatchedCallOfClient(void (*inspect)(const RealSystemCall& call));
 
 }  // namespace host
 }  // namespace cmapsim

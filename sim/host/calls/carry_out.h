@@ -20,7 +20,9 @@ int BindSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* address
 int GetName(ServiceSocket& socket, sockaddr* address, socklen_t* size);
 int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, void* value,
               socklen_t* size);
-int SetOption(ServiceSocket& socket, int level, int option, const void* value, socklen_t size);
+int SetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, const void* value,
+              socklen_t size);
+int ShutDown(VirtualHost& host, ServiceSocket& socket, int how);
 
 // messages.cc
 // send(2) and write(2).
@@ -124,6 +126,10 @@ int YieldTurn(VirtualHost& host);
 // sem_wait(3), sem_trywait(3) or a timed wait, as `call` says. It fails with -errno.
 int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until = {});
 int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until = {});
+int TryLock(VirtualHost& host, pthread_mutex_t* mutex);
+// These two keep ClientThread::read_locks, because the C library only counts the readers.
+int TryReadLock(VirtualHost& host, pthread_rwlock_t* lock);
+int Unlock(VirtualHost& host, pthread_rwlock_t* lock);
 // Takes the lock for reading or for writing, as `call` says.
 int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until = {});
 int Lock(VirtualHost& host, pthread_spinlock_t* lock);
@@ -143,6 +149,11 @@ inline int WakeAfterUnlock(VirtualHost& host, const volatile void* lock, int err
 }
 
 // signal_calls.cc
+// Linux does not restart a wait that has a timeout, even with SA_RESTART. The virtual host does so
+// for libraries and fuzzers, whose stored traces depend on that.
+[[nodiscard]] inline OnSignal RestartsUnless(const VirtualHost& host, bool has_timeout) {
+  return has_timeout && host.must_be_exact() ? OnSignal::kInterrupt : OnSignal::kRestart;
+}
 // sigaction(2).
 int SetAction(VirtualHost& host, int signal, const struct sigaction* action, struct sigaction* old);
 // sigprocmask(2), for the running task.

@@ -23,6 +23,7 @@ Nanos ClockNow(VirtualHost& host, clockid_t clock) {
 
 // The plan's `clock: {reading}` lets a reading take time.
 Nanos ReadClock(VirtualHost& host, clockid_t clock) {
+  host.RequireExact(IsExactClock(clock), "this clock");
   if (host.time().reading_ns() != 0) host.waits().Work(host.Now() + host.time().ReadingStep());
   return ClockNow(host, clock);
 }
@@ -83,8 +84,9 @@ int Sleep(HostCall& call, Nanos duration_ns, timespec* left) {
   const Nanos until_ns = call.host.Now() + duration_ns;
   const WakeReason woken =
       call.host.waits().Sleep(until_ns, LibcCallName(call.id).data(), OnSignal::kInterrupt);
+  if (woken == WakeReason::kTimeout) return 0;
   if (left != nullptr) *left = ToTimespec(std::max<Nanos>(until_ns - call.host.Now(), 0));
-  return woken == WakeReason::kTimeout ? 0 : -EINTR;
+  return -EINTR;
 }
 
 }  // namespace host

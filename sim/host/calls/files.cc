@@ -55,6 +55,8 @@ int ControlFile(VirtualHost& host, int fd, int command, long argument) {
     return (plain != nullptr ? plain->flags : access) | (file.nonblocking ? O_NONBLOCK : 0);
   }
   if (command != F_SETFD && command != F_SETFL) host.NeedWorld("fcntl with this command");
+  host.RequireExact(command == F_SETFD || (argument & ~(O_ACCMODE | O_NONBLOCK | O_CLOEXEC)) == 0,
+                    "fcntl with a flag other than O_NONBLOCK");
   if (command == F_SETFD) host.descriptors().ClosesOnExec(fd) = (argument & FD_CLOEXEC) != 0;
   if (command == F_SETFL) file.nonblocking = (argument & O_NONBLOCK) != 0;
   if (command == F_SETFL && plain != nullptr)
@@ -193,6 +195,7 @@ int CloseRange(VirtualHost& host, unsigned first, unsigned last, int flags) {
 int Stat(VirtualHost& host, VirtualFile& file, struct stat* out) {
   if (const auto* const of_service = file.As<ServiceFile>()) return of_service->entry().Stat(out);
   if (file.HasPath()) host.NeedWorld("fstat of a directory in /dev/shm");
+  host.RequireExact(false, "fstat of a socket, a pipe or a similar file");
   *out = {};
   out->st_mode = file.IsSocket() ? S_IFSOCK | static_cast<ServiceSocket&>(file).permissions
                                  : (file.As<PipeEnd>() != nullptr ? S_IFIFO : 0) | 0600;
@@ -241,7 +244,9 @@ off_t SeekInVirtualFile(VirtualHost& host, VirtualFile& file, off_t by, int when
   if (auto* const of_service = file.As<ServiceFile>())
     return SeekWithinSize(static_cast<off_t>(of_service->entry().Size()), of_service->position, by,
                           whence);
-  return file.HasPath() ? host.NeedWorld("lseek of a directory in /dev/shm") : -ESPIPE;
+  if (file.HasPath()) host.NeedWorld("lseek of a directory in /dev/shm");
+  host.RequireExact(file.IsSocket() || file.As<PipeEnd>() != nullptr, "lseek of this file");
+  return -ESPIPE;
 }
 
 // posix_fallocate has nothing to do, because the service has already given the file its size.
@@ -363,6 +368,7 @@ int close(int fd) {
     return result;
   }
   HostCall call(LibcCall::close);
+  RequireExactDescriptor(call.host, fd, "close");
   const int failed = call.injected.error;
   const int result = failed == EBADF ? 0 : call.host.descriptors().Close(fd);
   return static_cast<int>(call.Return(fd, failed != 0 ? -failed : result));

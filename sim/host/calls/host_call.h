@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "sim/host/calls/exact_calls.h"
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/files/shm_entry.h"
@@ -95,7 +96,9 @@ int64_t OnFile(LibcCall id, int fd, Body body) {
   HostCall call(id);
   return call.Return(fd, call.RunUnlessFaultInjected([&]() -> int64_t {
     VirtualFile* const file = call.host.descriptors().Find(fd);
-    return file == nullptr ? -EBADF : body(call, *file);
+    if (file != nullptr) return body(call, *file);
+    RequireExactDescriptor(call.host, fd, LibcCallName(id));
+    return -EBADF;
   }));
 }
 

@@ -1,6 +1,9 @@
 // Semaphores, locks and conditions. They are the C library's own objects, but only calls that never
 // wait reach the C library. A task that would have to wait is parked until another releases it.
+#include <algorithm>
+
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/calls/exact_calls.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -8,15 +11,27 @@ namespace {
 
 // `take` returns EBUSY if it would have to wait.
 template <typename Take>
-int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, Take take) {
+int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, Take take,
+             WaitSubject subject = {}) {
   for (;;) {
     const int error = take();
     if (error != EBUSY) return error;
     if (!until.IsValid()) return EINVAL;
-    if (host.waits().Park(lock, until.ToVirtualTime(host), LibcCallName(id).data()) ==
-        WakeReason::kTimeout)
+    if (host.waits().Park(lock, until.ToVirtualTime(host), LibcCallName(id).data(),
+                          OnSignal::kResume, EndedBy::kThread, subject) == WakeReason::kTimeout)
       return ETIMEDOUT;
   }
+}
+
+void RequireExactMutex(VirtualHost& host, const pthread_mutex_t* mutex) {
+  host.RequireExact(IsExactMutex(*mutex), "a robust mutex, or one with a priority protocol");
+}
+
+bool ForgetReadLock(ClientThread& task, const pthread_rwlock_t* lock) {
+  const auto last = std::find(task.read_locks.rbegin(), task.read_locks.rend(), lock);
+  if (last == task.read_locks.rend()) return false;
+  task.read_locks.erase(last.base() - 1);
+  return true;
 }
 
 }  // namespace
@@ -35,9 +50,9 @@ int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
   if (result == 0 && !ready()) {
     ClientThread& me = call.host.tasks().current();
     me.awaited = semaphore;
-    const WakeReason woken =
-        call.host.waits().Until(until.ToVirtualTime(call.host), ready, LibcCallName(call.id).data(),
-                                OnSignal::kRestart, EndedBy::kProgram);
+    const WakeReason woken = call.host.waits().Until(
+        until.ToVirtualTime(call.host), ready, LibcCallName(call.id).data(),
+        RestartsUnless(call.host, until.time != nullptr), EndedBy::kProgram);
     me.awaited = nullptr;
     if (woken != WakeReason::kReady) result = woken == WakeReason::kTimeout ? -ETIMEDOUT : -EINTR;
   }
@@ -50,6 +65,7 @@ int TakeSemaphore(HostCall& call, sem_t* semaphore, Deadline until) {
 }
 
 int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until) {
+  RequireExactMutex(host, mutex);
   if (!IsWaitClock(until.clock)) return EINVAL;
   const bool checks = (mutex->__data.__kind & 3) == PTHREAD_MUTEX_ERRORCHECK;
   if (checks && mutex->__data.__lock != 0 && mutex->__data.__owner == gettid()) return EDEADLK;
@@ -63,13 +79,42 @@ int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until) {
   return error;
 }
 
+int TryLock(VirtualHost& host, pthread_mutex_t* mutex) {
+  RequireExactMutex(host, mutex);
+  return Real().pthread_mutex_trylock(mutex);
+}
+
+int TryReadLock(VirtualHost& host, pthread_rwlock_t* lock) {
+  const HarnessScope harness;
+  const int error = Real().pthread_rwlock_tryrdlock(lock);
+  if (error == 0) host.tasks().current().read_locks.push_back(lock);
+  return error;
+}
+
+int Unlock(VirtualHost& host, pthread_rwlock_t* lock) {
+  if (lock->__data.__cur_writer == 0 && !ForgetReadLock(host.tasks().current(), lock)) {
+    // The C library lets a thread release the read lock of another one.
+    for (const auto& task : host.tasks().all()) {
+      if (ForgetReadLock(*task, lock)) break;
+    }
+  }
+  return WakeAfterUnlock(host, lock, Real().pthread_rwlock_unlock(lock));
+}
+
 int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until) {
+  call.host.RequireExact(IsExactLock(*lock), "a read-write lock that prefers writers");
   if (!until.IsValid()) return EINVAL;
   if (lock->__data.__cur_writer != 0 && lock->__data.__cur_writer == gettid()) return EDEADLK;
   const bool reads = call.id == LibcCall::pthread_rwlock_rdlock;
-  return TakeLock(call.host, lock, call.id, until, [=] {
-    return reads ? pthread_rwlock_tryrdlock(lock) : pthread_rwlock_trywrlock(lock);
-  });
+  // The C library hands the lock over when it is released, so those who have waited come first.
+  Waits& waits = call.host.waits();
+  const auto is_handed_over = [&] { return !waits.HasParked(lock, /*is_woken=*/true); };
+  if (call.host.must_be_exact() && !is_handed_over())
+    waits.Until(kForever, is_handed_over, LibcCallName(call.id).data());
+  const auto take = [&] {
+    return reads ? TryReadLock(call.host, lock) : pthread_rwlock_trywrlock(lock);
+  };
+  return TakeLock(call.host, lock, call.id, until, take, lock);
 }
 
 // This uses no atomic instruction. It needs none, because only one task runs at a time, and it must
@@ -91,9 +136,11 @@ int WaitForCondition(HostCall& call, pthread_cond_t* condition, pthread_mutex_t*
     return error;
   ClientThread& me = host.tasks().current();
   me.awaited = condition;
+  ++mutex->__data.__nusers;  // as in the C library, pthread_mutex_destroy then fails
   const WakeReason woken = host.waits().Park(condition, deadline_ns, LibcCallName(call.id).data(),
                                              OnSignal::kCancelOnly, EndedBy::kProgram);
   me.awaited = nullptr;
+  --mutex->__data.__nusers;
   if (const int error = Lock(host, mutex)) return error;
   return woken == WakeReason::kTimeout ? ETIMEDOUT : 0;
 }

@@ -89,6 +89,7 @@ ssize_t MapMemory(VirtualHost& host, void* address, size_t size, int protection,
     }
     return MapReal(host, address, size, protection, flags, -1, 0);
   }
+  RequireExactDescriptor(host, fd, "mmap");
   if (host.has_idle_machine()) PrepareForMapping(host, fd);
   if (auto* const plain = host.descriptors().FindAs<PlainFile>(fd)) {
     if (plain->IsOnlyPath()) return -EBADF;

@@ -1,10 +1,13 @@
 // Writes and reads, and waits until that is possible.
 #include <algorithm>
+#include <climits>
 #include <csignal>
+#include <cstdint>
 #include <cstring>
 #include <string>
 
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/files/event_files.h"
 #include "sim/host/files/pipe.h"
 #include "sim/host/idle/idle_sockets.h"
 #include "sim/host/idle/socket_pair.h"
@@ -18,6 +21,9 @@ const SocketOptions& OptionsOf(VirtualFile& file) {
   return file.IsSocket() ? static_cast<ServiceSocket&>(file).options : kOfOtherFiles;
 }
 
+// Linux fails with EFAULT where the virtual host would crash.
+bool IsNearNull(const void* address) { return reinterpret_cast<uintptr_t>(address) < 4096; }
+
 bool RaisesPipeSignal(VirtualFile& file) {
   const auto* const paired = file.As<PairedSocket>();
   return file.As<ServiceStream>() != nullptr || (paired != nullptr && paired->type == SOCK_STREAM);
@@ -28,13 +34,18 @@ template <typename Attempt, typename Ready>
 ssize_t RetryUntilReady(VirtualHost& host, VirtualFile& file, int flags, Nanos timeout_ns,
                         const char* what, Attempt attempt, Ready ready) {
   if (file.HasPath()) host.NeedWorld("reading or writing in /dev/shm");
+  // MSG_WAITALL has no effect on a call that does not wait.
+  const int exact_flags =
+      MSG_DONTWAIT | MSG_NOSIGNAL | MSG_PEEK | (file.nonblocking ? MSG_WAITALL : 0);
+  host.RequireExact((flags & ~exact_flags) == 0, "send or recv with this flag");
   if (host.waits().AcceptPendingCancellation()) return -EINTR;
   ssize_t result = attempt();
   if (result != -EAGAIN || file.nonblocking || (flags & MSG_DONTWAIT) != 0) return result;
   file.Hold();
   WakeReason woken = WakeReason::kReady;
   while (result == -EAGAIN && woken == WakeReason::kReady) {
-    woken = host.waits().Until(host.time().After(timeout_ns), ready, what, OnSignal::kRestart,
+    woken = host.waits().Until(host.time().After(timeout_ns), ready, what,
+                               RestartsUnless(host, timeout_ns >= 0),
                                file.is_internal ? EndedBy::kProgramOrFork : EndedBy::kAnyone);
     if (woken == WakeReason::kReady) result = attempt();
   }
@@ -55,6 +66,7 @@ bool WouldReadMoreThan(VirtualFile& file, size_t most) {
 }
 
 ssize_t ReceiveParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags) {
+  if (parts.size() > IOV_MAX) return -EINVAL;
   if (parts.size() == 1) {
     return Receive(call, file, parts[0].iov_base, parts[0].iov_len, flags);
   }
@@ -84,7 +96,10 @@ ssize_t ReadReal(int fd, void* out, size_t size) {
 }  // namespace
 
 ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, int flags) {
-  if (bytes == nullptr && size > 0) return -EFAULT;
+  if (IsNearNull(bytes) && size > 0) return -EFAULT;
+  // Versions of Linux differ.
+  call.host.RequireExact(size <= sizeof(eventfd_t) || file.As<EventFile>() == nullptr,
+                         "a long write to an eventfd");
   const std::string_view message(static_cast<const char*>(bytes), call.injected.AllowedSize(size));
   const bool is_pipe = file.As<PipeEnd>() != nullptr;
   const bool raises = is_pipe || RaisesPipeSignal(file);
@@ -106,6 +121,7 @@ ssize_t Send(HostCall& call, VirtualFile& file, const void* bytes, size_t size, 
 }
 
 ssize_t SendParts(HostCall& call, VirtualFile& file, std::span<const iovec> parts, int flags) {
+  if (parts.size() > IOV_MAX) return -EINVAL;
   std::string& bytes = call.host.tasks().current().ScratchBuffer();
   bytes.clear();
   for (const iovec& part : parts)
@@ -132,7 +148,7 @@ ssize_t SendMessage(HostCall& call, ServiceSocket& socket, const msghdr& message
 }
 
 ssize_t Receive(HostCall& call, VirtualFile& file, void* out, size_t size, int flags) {
-  if (out == nullptr && size > 0) return -EFAULT;
+  if (IsNearNull(out) && size > 0) return -EFAULT;
   const bool peek = (flags & MSG_PEEK) != 0;
   const size_t most = call.injected.AllowedSize(size);
   bool has_more = false;

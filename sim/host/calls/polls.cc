@@ -15,6 +15,7 @@ namespace {
 int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigset_t* mask) {
   if (timeout_ns == -EINVAL) return -EINVAL;
   if (call.injected.ready) return call.injected.ReportAllAsReady(fds);
+  for (const pollfd& each : fds) RequireExactDescriptor(call.host, each.fd, LibcCallName(call.id));
   return call.host.waits().WithMask(mask,
                                     [&] { return call.host.AwaitDescriptors(fds, timeout_ns); });
 }
@@ -22,6 +23,7 @@ int AwaitAny(HostCall& call, std::span<pollfd> fds, Nanos timeout_ns, const sigs
 // Returns null if the descriptor is not open. A real descriptor needs a world; a fuzz target may
 // have opened one before the run.
 VirtualFile* FileForEpoll(VirtualHost& host, int fd) {
+  RequireExactDescriptor(host, fd, "epoll");
   if (host.descriptors().Find(fd) == nullptr && host.descriptors().IsOpen(fd))
     host.NeedWorld("epoll with a real descriptor, such as one from before the run");
   return host.descriptors().Find(fd);
@@ -38,7 +40,8 @@ int AwaitEpollEvents(HostCall& call, int fd, epoll_event* events, int most, Nano
     return epoll->ReportAllAsReady(events, most, static_cast<uint16_t>(call.injected.revents));
   epoll->Hold();
   const auto ready = [&] { return epoll->Readiness() != 0; };
-  const WakeReason woken = host.waits().WithMask(mask, [&] {
+  // Unlike ppoll, this call takes no signal if it does not wait.
+  const WakeReason woken = host.waits().WithMask(timeout_ns == 0 ? nullptr : mask, [&] {
     return host.waits().Until(host.time().After(timeout_ns), ready, "epoll_wait",
                               OnSignal::kInterrupt);
   });
@@ -73,14 +76,18 @@ int Select(HostCall& call, int count, SelectSets sets, Nanos timeout_ns, const s
     }
   }
   const std::span fds(all.data(), size);
+  // Linux reports a descriptor as ready if another thread closes it during the wait.
+  const auto is_open = [&](const pollfd& each) { return call.host.descriptors().IsOpen(each.fd); };
+  const bool closed_is_ready =
+      call.host.tasks().several() && !call.injected.ready && std::ranges::all_of(fds, is_open);
   if (const int result = AwaitAny(call, fds, timeout_ns, mask); result < 0) return result;
   if (sets.except != nullptr) FD_ZERO(sets.except);
   int ready = 0;
   for (const pollfd& each : fds) {
-    if ((each.revents & POLLNVAL) != 0) return -EBADF;
+    if ((each.revents & POLLNVAL) != 0 && !closed_is_ready) return -EBADF;
     const auto tell = [&](fd_set* set, int asked, int also) {
       if ((each.events & asked) == 0) return;
-      if ((each.revents & (asked | also)) != 0) {
+      if ((each.revents & (asked | also | POLLNVAL)) != 0) {
         ++ready;
       } else {
         FD_CLR(each.fd, set);

@@ -12,6 +12,8 @@ int SetAction(VirtualHost& host, int signal, const struct sigaction* action,
   if (signal < 1 || signal > kSignalMax || is_reserved) return -EINVAL;
   const struct sigaction before = host.signals().action(signal);
   if (action != nullptr && (signal == SIGKILL || signal == SIGSTOP)) return -EINVAL;
+  host.RequireExact(action == nullptr || action->sa_handler == SIG_DFL || IsExactSignal(signal),
+                    "a handler for SIGSEGV, or for another signal that reports a fault");
   if (action != nullptr) host.signals().SetAction(signal, *action);
   if (action != nullptr && host.signals().Ignored(signal))
     host.delivery().Discard(SignalBit(signal));
@@ -34,6 +36,7 @@ int SetBlocked(VirtualHost& host, int how, const sigset_t* set, sigset_t* old) {
 int SignalThread(VirtualHost& host, pthread_t thread, int signal) {
   if (signal < 0 || signal > kSignalMax) return -EINVAL;
   ClientThread* const task = host.tasks().FindThread(thread);
+  host.RequireExact(task != nullptr && !task->finished, "pthread_kill of a thread that has ended");
   if (task == nullptr || task->finished) return -ESRCH;
   if (signal != 0) host.delivery().RaiseFor(*task, signal);
   return 0;
@@ -83,6 +86,9 @@ int SignalProcess(VirtualHost& host, pid_t process, int signal) {
   if (host.has_idle_machine()) return host.processes().Signal(process, signal);
   // libqb probes the pid of a dead service at each disconnection. It may equal a real pid.
   if (process == host.service().pid()) return -ESRCH;
+  // It also probes the pid of an earlier service, or 0 if it has not learnt one.
+  const bool is_probe = signal == 0 && (process == 0 || host.service().HasHadPid(process));
+  host.RequireExact(process == kClientPid || is_probe, "kill of another process or of a group");
   if (process == getppid() && process != kClientPid)
     return signal == 0 ? 0 : host.NeedWorld("kill of the parent process");
   const bool is_own =

@@ -62,6 +62,7 @@ int OpenSocket(VirtualHost& host, int domain, int type, int protocol) {
     return OpenSilentSocket(host, domain, type);
   if (domain == AF_INET || domain == AF_INET6 || domain == AF_NETLINK)
     host.NeedWorld("a network socket");
+  host.RequireExact(domain == AF_UNIX, "a socket of this domain");
   if (domain != AF_UNIX) return -EAFNOSUPPORT;
   if (protocol != 0 && protocol != AF_UNIX) return -EPROTONOSUPPORT;
   switch (type & ~(SOCK_NONBLOCK | SOCK_CLOEXEC)) {
@@ -90,6 +91,7 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
   }
   if (!name.empty() && IsBound(host, name)) host.NeedWorld("a connection to its own socket");
   if (host.has_idle_machine()) return ConnectToNobody(host, socket, address, size);
+  host.RequireExact(!name.empty(), "a connection to a socket in the file system");
   // A library that listens on a socket is run in a world instead, so no listener exists here.
   const std::string path(NameIn(address, size));
   if (path.empty()) return -EINVAL;
@@ -151,7 +153,11 @@ int GetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, v
                        value, size);
 }
 
-int SetOption(ServiceSocket& socket, int level, int option, const void* value, socklen_t size) {
+int SetOption(VirtualHost& host, ServiceSocket& socket, int level, int option, const void* value,
+              socklen_t size) {
+  constexpr int kExactOptions[] = {SO_RCVTIMEO, SO_SNDTIMEO, SO_SNDBUF, SO_RCVBUF, SO_PASSCRED};
+  host.RequireExact(level == SOL_SOCKET && std::ranges::count(kExactOptions, option) > 0,
+                    "setsockopt with this option");
   if (level != SOL_SOCKET && socket.domain == AF_UNIX) return -EOPNOTSUPP;
   if (socket.domain != AF_UNIX && value != nullptr)
     std::memcpy(&socket.other_options[{level, option}], value, std::min<size_t>(size, sizeof(int)));
@@ -168,11 +174,23 @@ int SetOption(ServiceSocket& socket, int level, int option, const void* value, s
   }
   int number = 0;
   std::memcpy(&number, value, sizeof number);
+  constexpr int kLeastExactBuffer = 4096;  // Linux has a minimum below that
+  host.RequireExact((option != SO_SNDBUF && option != SO_RCVBUF) || number >= kLeastExactBuffer,
+                    "a very small socket buffer");
   // Double the size, as Linux does to have space for its own bookkeeping (socket(7)).
   if (option == SO_SNDBUF) options.send_buffer = 2 * std::min(number, kBufferMax);
   if (option == SO_RCVBUF) options.receive_buffer = 2 * std::min(number, kBufferMax);
   if (option == SO_PASSCRED) options.pass_credentials = number != 0;
   return 0;
+}
+
+int ShutDown(VirtualHost& host, ServiceSocket& socket, int how) {
+  host.RequireExact(how == SHUT_RDWR, "shutdown of one direction");
+  // libqb also shuts down a datagram socket whose peer is gone, and ignores the result.
+  auto* const datagrams = socket.As<ServiceDatagrams>();
+  host.RequireExact(socket.connected() || (datagrams != nullptr && !datagrams->bound().empty()),
+                    "shutdown of a socket that is not connected");
+  return socket.Shutdown(how);
 }
 
 }  // namespace host

@@ -17,8 +17,9 @@ namespace {
 
 // Returns the result or -errno. No fault can hit it, so it is not counted.
 long Futex(VirtualHost& host, const uint32_t* word, int operation, uint32_t value,
-           const timespec* time) {
+           const timespec* time, uint32_t bits) {
   const int command = operation & FUTEX_CMD_MASK;
+  if (reinterpret_cast<uintptr_t>(word) % sizeof *word != 0) return -EINVAL;
   if (command == FUTEX_WAKE) {
     long woken = 0;
     while (woken < value && host.waits().Unpark(word, false)) ++woken;
@@ -26,14 +27,17 @@ long Futex(VirtualHost& host, const uint32_t* word, int operation, uint32_t valu
   }
   if (command != FUTEX_WAIT && command != FUTEX_WAIT_BITSET)
     host.NeedWorld("a futex operation other than wait and wake");
-  if (!IsTimeout(time)) return -EINVAL;
+  if (!IsTimeout(time) || (command == FUTEX_WAIT_BITSET && bits == 0)) return -EINVAL;
   if (*word != value) return -EAGAIN;
   const clockid_t clock =
       (operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
   const Nanos deadline_ns = command == FUTEX_WAIT ? host.time().After(TimeoutOf(time))
                                                   : Deadline{time, clock}.ToVirtualTime(host);
+  const OnSignal on_signal =
+      host.must_be_exact() ? RestartsUnless(host, time != nullptr) : OnSignal::kResume;
   const WakeReason woken =
-      host.waits().Park(word, deadline_ns, "futex", OnSignal::kResume, EndedBy::kProgram);
+      host.waits().Park(word, deadline_ns, "futex", on_signal, EndedBy::kProgram);
+  if (woken == WakeReason::kInterrupted) return -EINTR;
   return woken == WakeReason::kTimeout ? -ETIMEDOUT : 0;
 }
 
@@ -81,7 +85,8 @@ long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
   const auto& a = call.arguments;
   if (call.number == SYS_futex) {
     return Futex(host, reinterpret_cast<const uint32_t*>(a[0]), static_cast<int>(a[1]),
-                 static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]));
+                 static_cast<uint32_t>(a[2]), reinterpret_cast<const timespec*>(a[3]),
+                 static_cast<uint32_t>(a[5]));
   }
   if (call.number == SYS_getpid) return host.processes().own();
   if (call.number == SYS_gettid) return ThreadId(host);
@@ -89,8 +94,10 @@ long CarryOutSystemCall(VirtualHost& host, const RealSystemCall& call) {
   if (call.number == SYS_getrandom && a[0] != 0)
     return RandomBytes(host, reinterpret_cast<void*>(a[0]), static_cast<size_t>(a[1]));
   const auto clock = static_cast<clockid_t>(a[0]);
-  if (call.number != SYS_clock_gettime || !IsClock(clock) || a[1] == 0)
+  if (call.number != SYS_clock_gettime || !IsClock(clock) || a[1] == 0) {
+    RequireExactCall(host, call);
     return MakeSystemCallIfHarmless(host, call);
+  }
   *reinterpret_cast<timespec*>(a[1]) = ToTimespec(ReadClock(host, clock));
   return 0;
 }

@@ -1,5 +1,8 @@
 // Threads that a library starts, and their data. Each is a task.
+#include <algorithm>
 #include <atomic>
+#include <bitset>
+#include <climits>
 
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
@@ -16,6 +19,13 @@ namespace {
 constinit std::atomic<bool> g_has_started_other = false;
 constinit bool g_skips_locals = false;
 
+// The keys with a destructor that the program has made outside of a run. The C library runs such a
+// destructor when the real thread ends, which is after the task's last turn. A sanitizer makes its
+// own key before this library is initialised.
+constinit std::bitset<PTHREAD_KEYS_MAX> g_has_late_destructor;
+constinit bool g_is_initialised = false;
+[[gnu::constructor]] void NoteInitialisation() { g_is_initialised = true; }
+
 // The other attributes of a library's thread, such as its priority, are the C library's defaults.
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
                  void* (*start)(void*), void* argument) {
@@ -23,7 +33,13 @@ int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attrib
   if (&__lsan_do_leak_check != nullptr && &__asan_handle_no_return == nullptr)
     host.NeedWorld("a thread with -fsanitize=leak instead of -fsanitize=address");
   size_t stack_size = 0;
-  if (attributes != nullptr) pthread_attr_getstacksize(attributes, &stack_size);
+  if (attributes != nullptr) {
+    pthread_attr_getstacksize(attributes, &stack_size);
+    host.RequireExact(!host.must_be_exact() || AreExactAttributes(*attributes),
+                      "a thread with its own stack size, priority or processors");
+  }
+  // A worker reports no overflow of a thread's stack, so a library gets at least the default.
+  if (host.code() == ClientCode::kLibrary) stack_size = std::max(stack_size, DefaultStackSize());
   ClientThread* const task = host.StartThread(
       [&host, start, argument] {
         WatchThisThread(host.code());
@@ -135,11 +151,16 @@ void pthread_exit(void* result) {
 constexpr pthread_key_t kFirstKey = 0x10000;
 
 int pthread_key_create(pthread_key_t* out, void (*destructor)(void*)) noexcept {
-  if (!InClient()) return Real().pthread_key_create(out, destructor);
+  if (!InClient()) {
+    const int error = Real().pthread_key_create(out, destructor);
+    if (error == 0 && g_is_initialised) g_has_late_destructor[*out] = destructor != nullptr;
+    return error;
+  }
   const HarnessScope harness;
   Tasks& tasks = g_host->tasks();
   if (g_host->code() == ClientCode::kFuzzTarget && !g_host->runs_process()) {
     const int error = Real().pthread_key_create(out, nullptr);
+    if (error == 0) g_has_late_destructor[*out] = false;
     if (error == 0 && destructor != nullptr) tasks.lasting_keys()[*out] = destructor;
     return error;
   }
@@ -160,6 +181,8 @@ int pthread_key_delete(pthread_key_t key) noexcept {
 }
 
 int pthread_setspecific(pthread_key_t key, const void* value) noexcept {
+  if (InClient() && key < PTHREAD_KEYS_MAX && g_has_late_destructor[key])
+    g_host->RequireExact(g_host->RunningTask() == 0, "a pthread key from before the case");
   if (key < kFirstKey) return Real().pthread_setspecific(key, value);
   auto& values = g_host->tasks().current().values;
   if (key - kFirstKey >= values.size()) return EINVAL;

@@ -79,6 +79,7 @@ int Descriptors::Close(int fd) {
     --open_count_;
     lowest_free_ = std::clamp(static_cast<size_t>(fd - kFirst), filled_, lowest_free_);
   }
+  if (before_close_) before_close_(fd, *Slot(fd));
   Slot(fd)->OnCloseOfNumber();
   Release(*std::exchange(Slot(fd), nullptr));
   return 0;

@@ -14,10 +14,12 @@
 
 #include <array>
 #include <bitset>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "sim/host/files/virtual_file.h"
@@ -75,6 +77,10 @@ class Descriptors {
 
   // Returns 0 or -EBADF.
   int Close(int fd);
+  // Close first calls this function, which may hold the file.
+  void BeforeClose(std::function<void(int fd, VirtualFile& file)> function) {
+    before_close_ = std::move(function);
+  }
   // Ends a VirtualFile::Hold.
   void Release(VirtualFile& file);
   // A mapping keeps its file open, and so the file's locks held.
@@ -138,6 +144,7 @@ class Descriptors {
   std::array<VirtualFile*, kFirst> low_ = {};
   std::vector<std::unique_ptr<VirtualFile>> kept_;  // also those that are closed, but still held
   std::map<const void*, VirtualFile*> mapped_;
+  std::function<void(int, VirtualFile&)> before_close_;
   std::bitset<kEnd> closes_on_exec_;
   bool has_streams_ = false;
   RealSet real_;

@@ -123,7 +123,8 @@ long CopyBytes(VirtualHost& host, int from, off_t* from_at, int to, off_t* to_at
   return moved;
 }
 
-int TakeFileLock(VirtualHost& host, PlainFile& file, const FileLock& wanted, bool waits) {
+int TakeFileLock(VirtualHost& host, PlainFile& file, FileLock wanted, bool waits) {
+  wanted.task = host.RunningTask();
   FileLocks& locks = host.file_locks();
   const auto is_free = [&] { return locks.FindConflict(wanted) == nullptr; };
   // flock(2) gives up the file's old lock before it waits for the new one.
@@ -132,8 +133,9 @@ int TakeFileLock(VirtualHost& host, PlainFile& file, const FileLock& wanted, boo
   if (!is_free()) RequireRun(host, "a wait for a file lock outside `run`");
   file.Hold();
   const bool has_it =
-      is_free() || host.waits().Until(kForever, is_free, wanted.is_flock ? "flock" : "fcntl",
-                                      OnSignal::kRestart, EndedBy::kThread) == WakeReason::kReady;
+      is_free() ||
+      host.waits().Until(kForever, is_free, wanted.is_flock ? "flock" : "fcntl", OnSignal::kRestart,
+                         EndedBy::kThread, &wanted) == WakeReason::kReady;
   if (has_it) locks.Set(wanted);
   host.descriptors().Release(file);
   if (!has_it) host.OnReturn();

@@ -7,8 +7,9 @@ namespace cmapsim {
 inline namespace host {
 namespace {
 
-bool LocksOverlap(const FileLock& a, const FileLock& b) {
-  return a.inode == b.inode && a.is_flock == b.is_flock && a.begin < b.end && b.begin < a.end;
+bool LocksConflict(const FileLock& a, const FileLock& b) {
+  return a.inode == b.inode && a.is_flock == b.is_flock && a.begin < b.end && b.begin < a.end &&
+         a.owner != b.owner && (a.type == F_WRLCK || b.type == F_WRLCK);
 }
 
 }  // namespace
@@ -16,11 +17,15 @@ bool LocksOverlap(const FileLock& a, const FileLock& b) {
 const FileLock* FileLocks::FindConflict(const FileLock& wanted) const {
   if (wanted.type == F_UNLCK) return nullptr;
   for (const FileLock& each : held_) {
-    if (LocksOverlap(each, wanted) && each.owner != wanted.owner &&
-        (each.type == F_WRLCK || wanted.type == F_WRLCK))
-      return &each;
+    if (LocksConflict(each, wanted)) return &each;
   }
   return nullptr;
+}
+
+bool FileLocks::HasConflictInTask(const FileLock& wanted) const {
+  return std::ranges::any_of(held_, [&](const FileLock& each) {
+    return each.task == wanted.task && LocksConflict(each, wanted);
+  });
 }
 
 void FileLocks::Set(FileLock wanted) {

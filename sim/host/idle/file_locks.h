@@ -23,6 +23,7 @@ struct FileLock {
   short type;              // F_RDLCK, F_WRLCK or F_UNLCK
   off_t begin = 0;
   off_t end = kEnd;
+  int task = 0;  // the one that has asked for it
 };
 
 class FileLocks {
@@ -30,6 +31,8 @@ class FileLocks {
   void Reset() { held_.clear(); }
   // The first lock that is in the way, or null.
   [[nodiscard]] const FileLock* FindConflict(const FileLock& wanted) const;
+  // Whether a lock is in the way that the same task has taken.
+  [[nodiscard]] bool HasConflictInTask(const FileLock& wanted) const;
   // Replaces what the same owner holds in this range.
   void Set(FileLock wanted);
   void Release(const Inode* inode, const PlainFile* owner);

@@ -51,6 +51,8 @@ class HostRun {
   virtual bool RunEvent(const Scheduler::Entry& event) = 0;
   // Writes the run's ending, and leaves client code.
   [[noreturn]] virtual void End(EndingKind kind, std::string_view detail) = 0;
+  // Unless `is_exact`, a case of a property ends here, and runs in a world (calls/exact_calls.h).
+  virtual void RequireExact(bool is_exact, std::string_view lacking) = 0;
 };
 
 // The virtual clock of a run, with its queue of pending events and its timers.

@@ -34,6 +34,7 @@ VirtualHost::VirtualHost(TraceWriter& trace, SharedState* shared, ClientCode cod
       waits_(*this, time_, tasks_, delivery_, lines_),
       service_(time_, lines_, injector_) {
   if (code == ClientCode::kFuzzTarget) time_.FreezeReadingStep();
+  descriptors_.BeforeClose([this](int fd, VirtualFile& file) { HoldForPolls(fd, file); });
   g_host = this;
 }
 
@@ -302,15 +303,43 @@ int VirtualHost::Poll(struct pollfd* fds, int count, Nanos timeout_ns) {
   return AwaitDescriptors({fds, static_cast<size_t>(count)}, timeout_ns);
 }
 
+// As on Linux, a poll keeps its files open, so closing a descriptor does not wake it. It sees that
+// the descriptor is closed only when one of those files, its timeout or a signal has woken it.
 int VirtualHost::AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns) {
+  ClientThread& me = tasks_.current();
+  ReleasePolledFiles(me);  // a signal's handler may have left the last poll by longjmp
   int count = 0;
   const auto ready = [&] {
-    count = descriptors_.Poll(fds);
+    count = me.polled_files.empty() || IsPollWoken(me, fds) ? descriptors_.Poll(fds) : 0;
     return count > 0;
   };
-  const WakeReason woken =
-      waits_.Until(time_.After(timeout_ns), ready, "poll", OnSignal::kInterrupt);
-  return woken == WakeReason::kInterrupted ? -EINTR : count;
+  const WakeReason woken = waits_.Until(time_.After(timeout_ns), ready, "poll",
+                                        OnSignal::kInterrupt, EndedBy::kAnyone, fds);
+  if (woken != WakeReason::kReady && !me.polled_files.empty()) count = descriptors_.Poll(fds);
+  ReleasePolledFiles(me);
+  return woken == WakeReason::kInterrupted && count == 0 ? -EINTR : count;
+}
+
+void VirtualHost::HoldForPolls(int fd, VirtualFile& file) {
+  for (const auto& task : tasks_.all()) {
+    const auto* const fds = task->AwaitedSubject<std::span<pollfd>>();
+    if (fds != nullptr && std::ranges::count(*fds, fd, &pollfd::fd) > 0 &&
+        task->polled_files.try_emplace(fd, &file).second)
+      file.Hold();
+  }
+}
+
+bool VirtualHost::IsPollWoken(const ClientThread& task, std::span<const pollfd> fds) {
+  return std::ranges::any_of(fds, [&](pollfd one) {
+    const auto held = task.polled_files.find(one.fd);
+    if (held == task.polled_files.end()) return descriptors_.Poll({&one, 1}) > 0;
+    return (held->second->AllReadiness() & (one.events | POLLERR | POLLHUP)) != 0;
+  });
+}
+
+void VirtualHost::ReleasePolledFiles(ClientThread& task) {
+  for (const auto& [fd, file] : task.polled_files) descriptors_.Release(*file);
+  task.polled_files.clear();
 }
 
 bool VirtualHost::StartTask(int32_t number, std::function<void()> body) {

@@ -83,6 +83,8 @@ struct Surroundings {
 struct FuzzHooks {
   // Is called by NeedWorld, while the client's stack is still there.
   void (*lacks)(std::string_view lacking) = nullptr;
+  // Whether the run also needs a world for each call that is not known to be exact.
+  bool must_be_exact = false;
   // Is called by LackResource, and must end the process.
   void (*lacks_resource)(std::string_view resource, int error) = nullptr;
   // Is called at the ending of a deadlock, a stall or a livelock, while all stacks are still there.
@@ -132,6 +134,10 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     is_bypassed_ = true;
     NeedWorld(how);
   }
+  void RequireExact(bool is_exact, std::string_view lacking) override {
+    if (!is_exact && must_be_exact()) NeedWorld(lacking);
+  }
+  [[nodiscard]] bool must_be_exact() const { return fuzz_hooks_.must_be_exact; }
   // What the last run has needed a world for. Empty: nothing.
   [[nodiscard]] std::string_view lacking() const { return lacking_; }
   // Calls the function at that instant of this run, as an event. Only one can be pending.
@@ -201,7 +207,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void EndLibcmapCall();
   // poll(2). Returns -EINTR if a handler ends the wait.
   int AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns);
-  // A thread of the library. Null if the machine has no more.
+  // A thread of the library. Null if the machine has no more. A size of 0 gives the default stack.
   [[nodiscard]] ClientThread* StartThread(std::function<void()> body, size_t stack_size = 0) {
     return tasks_.CreateOnNewThread(next_task_++, std::move(body), stack_size);
   }
@@ -259,6 +265,9 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   void WriteEnding(EndingKind kind, std::string_view detail);
   void HandleCallOrTraceLimit();
   [[nodiscard]] bool IsSkippedLock(LibcCall call);
+  void HoldForPolls(int fd, VirtualFile& file);
+  [[nodiscard]] bool IsPollWoken(const ClientThread& task, std::span<const pollfd> fds);
+  void ReleasePolledFiles(ClientThread& task);
   bool RunEvent(const Scheduler::Entry& event) override;
 
   const ClientCode code_;

@@ -81,7 +81,7 @@ constexpr std::string_view kHarmless[] = {
     "seekdir pclose timer_settime timer_gettime timer_getoverrun "
     "timer_delete pthread_setcancelstate pthread_setcanceltype",
     // These never wait.
-    "pthread_rwlock_tryrdlock pthread_rwlock_trywrlock pthread_spin_trylock pthread_getattr_np",
+    "pthread_rwlock_trywrlock pthread_spin_trylock pthread_getattr_np",
     // Finding functions.
     "dlsym dlerror dladdr dl_iterate_phdr",
 };

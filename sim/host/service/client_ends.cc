@@ -21,6 +21,8 @@ int ServiceSocket::Shutdown(int how) {
   }
   if (!connected_) return -ENOTCONN;
   shut_ = shut_ || how == SHUT_RDWR;
+  shut_for_reading_ = shut_for_reading_ || how == SHUT_RD;
+  Wake(POLLIN | POLLOUT);
   return 0;
 }
 
@@ -54,6 +56,7 @@ short ServiceStream::Readiness() {
   if (!connected_) return listens ? short{0} : short{POLLOUT | POLLHUP};
   short ready = POLLOUT;
   if (incoming_.size() > 0) ready |= POLLIN;
+  if (shut_for_reading_) ready |= POLLIN | POLLRDHUP;
   if (ended_ || shut_) ready |= POLLIN | POLLHUP | POLLRDHUP;
   if (error_ != 0) ready |= POLLERR;
   return ready;
@@ -62,7 +65,7 @@ short ServiceStream::Readiness() {
 ssize_t ServiceStream::Read(char* out, size_t size, bool peek) {
   if (!connected_) return -EINVAL;
   if (incoming_.size() > 0) return static_cast<ssize_t>(incoming_.Pull(out, size, peek));
-  if (!ended_ && !shut_) return -EAGAIN;
+  if (!ended_ && !shut_ && !shut_for_reading_) return -EAGAIN;
   if (!peek) service_.NoteProgress();
   return -TakeError();
 }
@@ -107,7 +110,7 @@ std::string& ServiceDatagrams::Give() {
 
 short ServiceDatagrams::Readiness() {
   if (shut_) return POLLIN | POLLOUT | POLLHUP;
-  return incoming_.empty() ? POLLOUT : POLLIN | POLLOUT;
+  return incoming_.empty() && !shut_for_reading_ ? POLLOUT : POLLIN | POLLOUT;
 }
 
 bool ServiceDatagrams::CanWrite() {
@@ -115,7 +118,7 @@ bool ServiceDatagrams::CanWrite() {
 }
 
 ssize_t ServiceDatagrams::Read(char* out, size_t size, bool peek) {
-  if (incoming_.empty() && !shut_) return -EAGAIN;
+  if (incoming_.empty() && !shut_ && (!shut_for_reading_ || nonblocking)) return -EAGAIN;
   if (!peek) service_.NoteProgress();
   if (incoming_.empty()) return 0;
   const size_t n = incoming_.front().copy(out, size);

@@ -82,6 +82,7 @@ class ServiceSocket : public VirtualFile {
   int connection_ = -1;  // the index of the service's connection
   bool connected_ = false;
   bool shut_ = false;  // by this end
+  bool shut_for_reading_ = false;
   int error_ = 0;
 };
 

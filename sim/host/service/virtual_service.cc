@@ -19,6 +19,8 @@ constexpr cmap::ConnectionId kPeerConnection = -1;  // the first peer; others ar
 
 }  // namespace
 
+bool VirtualService::HasHadPid(int pid) const { return pid >= kFirstPid && pid <= pid_; }
+
 VirtualService::VirtualService(Timeline& time, HostLines& lines, Injector& injector)
     : time_(time),
       lines_(lines),

@@ -125,6 +125,7 @@ class VirtualService : private server::Endpoint::Below {
   [[nodiscard]] const cmap::Service& maps() const { return service_; }
   [[nodiscard]] cmap::Service& maps() { return service_; }
   [[nodiscard]] int pid() const { return pid_; }
+  [[nodiscard]] bool HasHadPid(int pid) const;
   // A fuzzer simulates corosync's other services beside this one.
   struct OtherServices {
     void (*after_death)() = [] {};

@@ -253,6 +253,15 @@ TEST_P(VirtualServiceTest, AStreamThatIsShutForWritingTakesNoMore) {
   });
 }
 
+TEST_P(VirtualServiceTest, AStreamThatIsShutForReadingHasItsEnd) {
+  RunConnected([&](TestClient& client) {
+    char byte = 0;
+    EXPECT_EQ(client.stream().Shutdown(SHUT_RD), 0);
+    EXPECT_EQ(client.stream().Readiness(), POLLIN | POLLOUT | POLLRDHUP);
+    EXPECT_EQ(client.stream().Read(&byte, 1, false), 0);
+  });
+}
+
 TEST_P(VirtualServiceTest, APathNamesItsConnection) {
   Run([&] {
     TestClient clients[] = {TestClient(*host_), TestClient(*host_), TestClient(*host_)};

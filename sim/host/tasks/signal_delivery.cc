@@ -77,10 +77,15 @@ bool SignalDelivery::Deliver(OnSignal on_signal) {
 }
 
 void SignalDelivery::RunHandler(int signal, const struct sigaction& action) {
+  // The handler would run on the usual stack, and get a siginfo_t without the sender's details.
+  run_.RequireExact((action.sa_flags & (SA_SIGINFO | SA_ONSTACK)) == 0,
+                    "a signal handler with SA_SIGINFO or SA_ONSTACK");
   ClientThread& me = tasks_.current();
   const uint64_t blocked = me.blocked_signals;
   me.blocked_signals |= MaskOf(action.sa_mask);
   if ((action.sa_flags & SA_NODEFER) == 0) me.blocked_signals |= SignalBit(signal);
+  // Linux would begin the second handler before the first.
+  run_.RequireExact(!signals_.HasUnblockedPending(me), "two signals at once");
   ++me.running_handlers;
   time_.Progress();
   SetClient(Caller::kClient);

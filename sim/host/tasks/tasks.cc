@@ -56,6 +56,8 @@ void Tasks::BeginRun() {
   me.blocked_signals = me.pending_signals.mask = 0;
   me.running_handlers = me.raises_in_libcmap = 0;
   me.interrupted = {};
+  me.polled_files.clear();
+  me.read_locks.clear();
   me.values.clear();
   me.destructors.clear();
   current_ = &me;
@@ -107,18 +109,21 @@ ClientThread* Tasks::CreateOnNewThread(int number, std::function<void()> body, s
   auto task = MakeThread(number, std::move(body));
   pthread_attr_t attributes;
   pthread_attr_init(&attributes);
-  size_t usual_size = 0;
-  pthread_attr_getstacksize(&attributes, &usual_size);
+  const size_t usual_size = DefaultStackSize();
   pthread_attr_setstacksize(&attributes, std::max(stack_size, usual_size));
-  const int error = Real().pthread_create(&task->thread, &attributes, ThreadMain, task.get());
+  const bool is_small = stack_size != 0 && stack_size < usual_size;
+  const bool has_started =
+      (!is_small || task->stack.emplace(stack_size).AddTo(attributes)) &&
+      Real().pthread_create(&task->thread, &attributes, ThreadMain, task.get()) == 0;
   pthread_attr_destroy(&attributes);
-  return error == 0 ? Add(std::move(task)) : nullptr;
+  return has_started ? Add(std::move(task)) : nullptr;
 }
 
 void* Tasks::ThreadMain(void* argument) {
   auto& me = *static_cast<ClientThread*>(argument);
   AwaitPost(*me.turn);
   TouchTargetLocals();
+  if (me.stack) me.stack->UseSignalStack();
   if (MarksShadow()) UnmarkOwnStack();
   me.tasks->RunBody(me);
   return nullptr;

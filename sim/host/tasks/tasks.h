@@ -13,6 +13,7 @@
 // frames by longjmp.
 #pragma once
 
+#include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
 
@@ -23,14 +24,21 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
+#include <span>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "sim/core/time.h"
+#include "sim/host/tasks/small_stack.h"
 #include "sim/host/tasks/task_thread.h"
 
 namespace cmapsim {
 inline namespace host {
+
+class VirtualFile;
+struct FileLock;
 
 // How a wait ended.
 enum class WakeReason : uint8_t {
@@ -55,6 +63,10 @@ enum class EndedBy : uint8_t {
   kThread,         // only another thread, as with a lock
 };
 
+// The descriptors or the lock of a wait, where other tasks need to know them.
+using WaitSubject =
+    std::variant<std::monostate, std::span<pollfd>, const pthread_rwlock_t*, const FileLock*>;
+
 // What a task waits for. Lives on the stack of the task.
 struct TaskWait {
   const char* what;
@@ -65,6 +77,7 @@ struct TaskWait {
   bool planned;  // the plan asked for this deadline, so the wait is no stall
   bool alone;    // there was no other task when it began
   EndedBy ended_by;
+  WaitSubject subject;
   bool may_be_cancelled = false;
   // The fuzzer's check for deadlocks sets this, to see later whether it is still the same wait.
   mutable bool is_marked = false;
@@ -99,6 +112,14 @@ struct ClientThread {
   bool keeps_turn = false;       // the plan's schedule does not take the turn from it
   void* result = nullptr;        // of a library's thread
 
+  // Null unless the task waits for a subject of this type.
+  template <typename Subject>
+  [[nodiscard]] const Subject* AwaitedSubject() const {
+    return waiting == nullptr ? nullptr : std::get_if<Subject>(&waiting->subject);
+  }
+  std::map<int, VirtualFile*> polled_files;  // of descriptors that were closed during its poll
+  std::vector<const pthread_rwlock_t*> read_locks;  // those that it holds
+
   uint64_t blocked_signals = 0;  // bit n-1 for signal n
   PendingSignals pending_signals;
   int running_handlers = 0;
@@ -129,7 +150,8 @@ struct ClientThread {
   sem_t own_turn;
   sem_t* turn = &own_turn;
   bool leave = false;
-  bool ended = false;          // it has given its turn away for good
+  bool ended = false;  // it has given its turn away for good
+  std::optional<SmallStack> stack;
   TaskThread* kept = nullptr;  // null: a thread of its own
 };
 
@@ -150,7 +172,7 @@ class Tasks {
   ClientThread* Create(int number, std::function<void()> body);
   // A task on this thread, which the caller keeps.
   ClientThread* CreateOn(TaskThread& thread, int number, std::function<void()> body);
-  // A task on a new thread, which a library starts. Its stack has at least the usual size.
+  // A task on a new thread, which a library starts. A size of 0 gives the default stack.
   ClientThread* CreateOnNewThread(int number, std::function<void()> body, size_t stack_size = 0);
   void SwitchTo(ClientThread& next);  // which is not the current task
   // Leaves the run from any task. Task 0 goes to its base.

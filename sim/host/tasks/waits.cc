@@ -228,19 +228,26 @@ void Waits::Work(Nanos to_ns) {
 // Parking --------------------------------------------------------------------------------------
 
 WakeReason Waits::Park(const void* object, Nanos deadline_ns, const char* what, OnSignal on_signal,
-                       EndedBy ended_by) {
+                       EndedBy ended_by, WaitSubject subject) {
   Parked parked{object, false, nullptr};
   Parked** end = &parked_;
   while (*end != nullptr) end = &(*end)->next;
   *end = &parked;
 
   const WakeReason woken = Until(
-      deadline_ns, [&] { return parked.woken; }, what, on_signal, ended_by);
+      deadline_ns, [&] { return parked.woken; }, what, on_signal, ended_by, subject);
 
   Parked** at = &parked_;
   while (*at != nullptr && *at != &parked) at = &(*at)->next;
   if (*at != nullptr) *at = parked.next;
   return woken;
+}
+
+bool Waits::HasParked(const void* object, bool is_woken) const {
+  for (const Parked* at = parked_; at != nullptr; at = at->next) {
+    if (at->object == object && at->woken == is_woken) return true;
+  }
+  return false;
 }
 
 }  // namespace host

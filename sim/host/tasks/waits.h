@@ -34,15 +34,16 @@ class Waits {
   // if none of these can happen. `what` names the wait in that ending.
   template <typename Ready>
   WakeReason Until(Nanos deadline_ns, Ready ready, const char* what,
-                   OnSignal on_signal = OnSignal::kResume, EndedBy ended_by = EndedBy::kAnyone) {
+                   OnSignal on_signal = OnSignal::kResume, EndedBy ended_by = EndedBy::kAnyone,
+                   WaitSubject subject = {}) {
     const bool alone = !tasks_.several();
     if (alone) {  // most waits end here
       time_.RunDueEvents();
       if (ready()) return WakeReason::kReady;
     }
     const auto holds = [](void* condition) -> bool { return (*static_cast<Ready*>(condition))(); };
-    return Wait(
-        {what, deadline_ns, holds, &ready, on_signal, time_.Expects(deadline_ns), alone, ended_by});
+    return Wait({what, deadline_ns, holds, &ready, on_signal, time_.Expects(deadline_ns), alone,
+                 ended_by, subject});
   }
   WakeReason Sleep(Nanos deadline_ns, const char* what, OnSignal on_signal = OnSignal::kResume) {
     return Until(
@@ -63,7 +64,8 @@ class Waits {
 
   // Waits until another task unparks this object. Locks and conditions are built on this.
   WakeReason Park(const void* object, Nanos deadline_ns, const char* what,
-                  OnSignal on_signal = OnSignal::kResume, EndedBy ended_by = EndedBy::kThread);
+                  OnSignal on_signal = OnSignal::kResume, EndedBy ended_by = EndedBy::kThread,
+                  WaitSubject subject = {});
   // Without `all` it wakes one task, and returns whether there was one.
   bool Unpark(const void* object, bool all) {
     for (Parked* at = parked_; at != nullptr; at = at->next) {
@@ -71,6 +73,8 @@ class Waits {
     }
     return false;
   }
+  // Whether a task is parked at this object. One that is woken stays there until its next turn.
+  [[nodiscard]] bool HasParked(const void* object, bool is_woken) const;
   // Call this at a cancellation point. If it returns true, the thread exits at the end of its call.
   [[nodiscard]] bool AcceptPendingCancellation();
   // Waits until no other task can run.

@@ -26,26 +26,41 @@ bool WaitsForThreads(const ClientThread& task) {
          !g_host->processes().HasLivingFork();
 }
 
-// Whether the owners of mutexes and the joined threads form a circle, or an owner has ended.
-bool IsInDeadlock(const ClientThread* task, const std::vector<const ClientThread*>& living) {
-  for (size_t steps = 0; steps <= living.size(); ++steps) {
-    if (!WaitsForThreads(*task)) return false;
-    if (task->joining != nullptr) {
-      task = task->joining;
-      continue;
-    }
-    if (task->locking == nullptr) return false;
-    const auto owner =
-        std::ranges::find(living, task->locking->__data.__owner,
-                          [](const ClientThread* each) { return RealNumberOf(*each); });
-    if (owner == living.end()) break;
-    task = *owner;
+using Threads = std::vector<const ClientThread*>;
+
+// Whether the task waits for a thread that has ended, or that is among `stuck`.
+bool WaitsForOneOf(const Threads& stuck, const ClientThread& task, const Threads& living) {
+  const auto is_stuck_or_gone = [&](pid_t owner) {
+    const auto is_owner = [owner](const auto* each) { return RealNumberOf(*each) == owner; };
+    return std::ranges::any_of(stuck, is_owner) || std::ranges::none_of(living, is_owner);
+  };
+  if (task.joining != nullptr) return std::ranges::count(stuck, task.joining) > 0;
+  if (task.locking != nullptr) return is_stuck_or_gone(task.locking->__data.__owner);
+  if (const auto* const lock = task.AwaitedSubject<const pthread_rwlock_t*>()) {
+    if (const pid_t writer = (*lock)->__data.__cur_writer) return is_stuck_or_gone(writer);
+    return std::ranges::any_of(stuck, [lock](const auto* each) {
+      return std::ranges::count(each->read_locks, *lock) > 0;
+    });
   }
-  return true;
+  // Any thread can release a file lock, so only the task's own locks count. An alarm is the usual
+  // way to limit this wait.
+  const auto* const lock = task.AwaitedSubject<const FileLock*>();
+  return lock != nullptr && !g_host->has_alarm() && g_host->file_locks().HasConflictInTask(**lock);
 }
 
-std::vector<const ClientThread*> LivingThreads(VirtualHost& host) {
-  std::vector<const ClientThread*> living;
+// The threads that wait in a circle of locks and joins, for such a circle, or for an ended owner.
+Threads DeadlockedThreads(const Threads& living) {
+  Threads stuck = living;
+  std::erase_if(stuck, [](const auto* task) { return !WaitsForThreads(*task); });
+  for (Threads before; before != stuck;) {
+    before = stuck;
+    std::erase_if(stuck, [&](const auto* task) { return !WaitsForOneOf(before, *task, living); });
+  }
+  return stuck;
+}
+
+Threads LivingThreads(VirtualHost& host) {
+  Threads living;
   for (const auto& task : host.tasks().all()) {
     if (!task->finished) living.push_back(task.get());
   }
@@ -98,13 +113,12 @@ void RestoreInterruptedWait(VirtualHost& host) {
 }
 
 std::string FindDeadlock(VirtualHost& host) {
-  const std::vector<const ClientThread*> living = LivingThreads(host);
-  const bool all_wait = AreAllStillWaiting(host);
+  const Threads living = LivingThreads(host);
   std::string text;
-  for (const ClientThread* const task : living) {
-    if (all_wait || IsInDeadlock(task, living))
-      text += (text.empty() ? "task " : "; task ") + std::to_string(task->number) + ": " +
-              task->waiting->what;
+  for (const ClientThread* const task :
+       AreAllStillWaiting(host) ? living : DeadlockedThreads(living)) {
+    text += (text.empty() ? "task " : "; task ") + std::to_string(task->number) + ": " +
+            task->waiting->what;
   }
   return text;
 }

@@ -59,11 +59,11 @@ int EventSocket::BytesToRead() {
 
 short EventSocket::Readiness() {
   if (shut_) return POLLIN | POLLOUT | POLLHUP | POLLRDHUP;
-  return BytesToRead() > 0 ? POLLIN | POLLOUT : POLLOUT;
+  return BytesToRead() > 0 || shut_for_reading_ ? POLLIN | POLLOUT : POLLOUT;
 }
 
 ssize_t EventSocket::Read(char* out, size_t size, bool peek) {
-  if (BytesToRead() == 0) return shut_ ? 0 : -EAGAIN;
+  if (BytesToRead() == 0) return shut_ || shut_for_reading_ ? 0 : -EAGAIN;
   size = std::min(size, bytes_);
   std::fill_n(out, size, '\0');
   if (!peek) bytes_ -= size;

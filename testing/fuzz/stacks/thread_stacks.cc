@@ -59,7 +59,10 @@ std::string TitleOfTask(const ClientThread& task, Tasks& tasks) {
 // and a join says least.
 int LikelihoodAsCause(const ClientThread& task, Tasks& tasks) {
   if (task.waiting == nullptr && &task == &tasks.current()) return 4;
-  return task.locking != nullptr ? 3 : task.joining == nullptr ? 2 : 1;
+  const bool locks = task.locking != nullptr ||
+                     task.AwaitedSubject<const pthread_rwlock_t*>() != nullptr ||
+                     task.AwaitedSubject<const FileLock*>() != nullptr;
+  return locks ? 3 : task.joining == nullptr ? 2 : 1;
 }
 
 }  // namespace

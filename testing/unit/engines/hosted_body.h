@@ -7,8 +7,8 @@
 // The run has no effect outside of its process, so the caller can discard it and use a world.
 //
 // A case needs a world in these situations:
-// - It starts a process, writes a file, listens on a socket, sets a resource limit or a stack size,
-//   reads a descriptor of the test program, or reads data from /proc or /sys.
+// - It makes a call that is not known to be exact (sim/host/calls/exact_calls.h). For example, it
+//   starts a process, writes a file, listens on a socket or reads a descriptor of the test program.
 // - It has a fault in an allocation or in another process, or host.signal without `call`.
 // - It makes 50,000 calls without waiting, or no call for five seconds.
 // - The program uses ThreadSanitizer, threads with -fsanitize=leak, the real corosync or

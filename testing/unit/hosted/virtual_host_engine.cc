@@ -1,5 +1,4 @@
 // Implements engines/host_engine.h.
-#include <linux/futex.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 
@@ -20,8 +19,8 @@
 #include "sim/core/text.h"
 #include "sim/host/calls/call_watch.h"
 #include "sim/host/calls/carry_out.h"
+#include "sim/host/calls/exact_calls.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/idle/idle_calls.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/tasks/task_thread.h"
 #include "sim/plan/fairness/leaks.h"
@@ -67,35 +66,6 @@ void RequireExactFault(const Fault& fault) {
     ExitForWorld("the fault " + FaultName(fault));
 }
 
-// These calls are harmless in a fuzzer. But a world would simulate them, or would miss the input
-// that they have consumed.
-bool DiffersInWorld(const RealSystemCall& call) {
-  const auto is = [&call](auto... numbers) { return ((call.number == numbers) || ...); };
-  const auto& a = call.arguments;
-  if (is(SYS_read, SYS_readv, SYS_preadv2, SYS_lseek, SYS_getdents64))
-    return a[0] == STDIN_FILENO || !g_host->descriptors().IsOwn(static_cast<int>(a[0]));
-  if (is(SYS_write, SYS_writev)) return a[0] == STDIN_FILENO;
-  if (is(SYS_prlimit64)) return a[2] != 0;  // virtual descriptors would ignore the new limit
-  if (is(SYS_futex)) return (a[1] & FUTEX_CMD_MASK) != FUTEX_WAKE;
-  return is(SYS_clock_gettime, SYS_gettimeofday, SYS_time, SYS_getrusage, SYS_getrandom,
-            SYS_nanosleep, SYS_clock_nanosleep, SYS_setrlimit);
-}
-
-bool IsSimulatedInWorld(std::string_view path) {
-  constexpr std::string_view kSimulated[] = {"/dev/random", "/dev/urandom", "/etc/corosync",
-                                             "/etc/hosts",  "/proc/",       "/sys/"};
-  // The C library reads these for its stacks and heaps.
-  constexpr std::string_view kReal[] = {"/proc/self/", "/proc/sys/vm/"};
-  return BeginsWithOneOf(path, kSimulated) && !BeginsWithOneOf(path, kReal);
-}
-
-void RequireExactCall(const RealSystemCall& call) {
-  const HarnessScope harness;
-  const char* const path = call.number == SYS_openat ? PointerIn(call.arguments[1]) : nullptr;
-  if (path != nullptr && IsSimulatedInWorld(path)) ExitForWorld(std::string("the file ") + path);
-  if (DiffersInWorld(call)) ExitForWorld(std::string(call.Name()) + " as a real system call");
-}
-
 static_assert(kFirstVirtualDescriptor == Descriptors::kFirst);
 
 class VirtualHostEngine final : public HostEngine {
@@ -112,7 +82,7 @@ class VirtualHostEngine final : public HostEngine {
   std::string_view InternalError() override { return g_shared_run->internal_error.data(); }
   uint64_t CountCalls() override { return g_shared_run->state.calls; }
   void AllowDescriptor(int fd) override { host_.descriptors().NoteSystemCall(fd, true); }
-  void CheckRead(int fd) override { RequireExactCall({SYS_read, {fd}}); }
+  void CheckRead(int fd) override { RequireExactCall(host_, {SYS_read, {fd}}); }
 
   Caller& caller() override { return t_client; }
   bool IsAllocatingForLibcmap() override { return IsLibcmapAllocatingForItself(); }
@@ -153,8 +123,10 @@ class VirtualHostEngine final : public HostEngine {
   Plan plan_ = WithDefaults({});
   cmap::KeyTable keys_ = cmap::FirstKeysOf(plan_);
   TraceWriter trace_{&g_shared_run->state, g_shared_run->trace.data(), g_shared_run->trace.size()};
-  VirtualHost host_{
-      trace_, &g_shared_run->state, ClientCode::kFuzzTarget, {.lacks = &ExitForWorld}};
+  VirtualHost host_{trace_,
+                    &g_shared_run->state,
+                    ClientCode::kFuzzTarget,
+                    {.lacks = &ExitForWorld, .must_be_exact = true}};
   std::deque<Step> postponed_;
   std::deque<TaskThread> later_threads_;
   std::set<int> later_tasks_;
@@ -164,7 +136,6 @@ void VirtualHostEngine::Run(const std::function<void()>& client) {
   if (!WatchThisThread(ClientCode::kFuzzTarget))
     ExitForWorld("system call interception, which requires Linux 5.11");
   g_on_internal_error = &ExitWithInternalError;
-  OnWatchedCallOfClient(&RequireExactCall);
   AllowDescriptor(STDIN_FILENO);  // libqb closes it if it cannot make its socket
   BeginLibcmapCalls(trace_, 0);
   host_.Run(plan_, keys_, TraceLevel::kHost, [&] {
