@@ -7,6 +7,7 @@
 #include <sys/eventfd.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
+#include <sys/syscall.h>
 #include <syslog.h>
 #include <unistd.h>
 
@@ -137,6 +138,22 @@ TEST(Engines, AgreeOnEachGeneratedFault) {
   }
 }
 
+// libqb then closes descriptor 0 again, and probes the pid of a service that is gone.
+TEST(VirtualHost, KeepsACaseWithRepeatedFaults) {
+  const Case end = RunCase([] {
+    cmapsim_inject("host.socket.errno, errno: EMFILE", 1);
+    cmapsim_inject("host.socket.errno, errno: EMFILE", 2);
+    TrackAndDispatch();
+    TrackAndDispatch();
+    const cmap_handle_t handle = Connect();
+    cmapsim::Kill();
+    cmapsim::Start();
+    cmap_dispatch(handle, CS_DISPATCH_ALL);
+    cmap_finalize(handle);
+  });
+  EXPECT_TRUE(end.passed && end.why_world.empty()) << end.message << end.why_world;
+}
+
 TEST(Engines, LetAThreadContinueAfterItsChangeOfAKey) {
   ExpectSameOnBothEngines([] {
     const cmap_handle_t handle = Connect();
@@ -218,20 +235,75 @@ TEST(VirtualHost, FindsEachKindOfFailure) {
   }
 }
 
-TEST(VirtualHost, FailsACaseThatPassesInAWorld) {
+bool IsInWorld() {
+  const int fd = eventfd(0, 0);
+  close(fd);
+  return fd < 64;
+}
+
+TEST(VirtualHost, LeavesTheVerdictOnOneThreadToAWorld) {
+  const Case end = RunCase([] { CMAPSIM_CHECK(IsInWorld()); });
+  EXPECT_TRUE(end.passed) << end.message;
+  EXPECT_TRUE(Has(end.why_world, "but passed in a world")) << end.why_world;
+}
+
+TEST(VirtualHost, FailsACaseWithThreadsThatPassesInAWorld) {
   const Case end = RunCase([] {
-    const int fd = eventfd(0, 0);
-    CMAPSIM_CHECK(fd < 64);
-    close(fd);
+    std::thread([] {}).join();
+    CMAPSIM_CHECK(IsInWorld());
   });
   EXPECT_FALSE(end.passed);
   EXPECT_EQ(end.why_world, "");
-  EXPECT_TRUE(Has(end.message, "fd < 64") && Has(end.message, "passed when it was rerun"));
+  EXPECT_TRUE(Has(end.message, "IsInWorld()") && Has(end.message, "Thread switches"));
   EXPECT_TRUE(Has(end.trace, "result=64")) << end.trace;
 }
 
+[[gnu::noinline]] void CrashOnTheHost() {
+  int* volatile nowhere = nullptr;
+  if (!IsInWorld()) *nowhere = 1;
+}
+
+TEST(VirtualHost, ReportsItsCrashWithTheStack) {
+  for (const bool fails_in_world : {false, true}) {
+    const Case end = RunCase([=] {
+      CrashOnTheHost();
+      CMAPSIM_CHECK(!fails_in_world);
+    });
+    EXPECT_FALSE(end.passed);
+    EXPECT_TRUE(Has(end.message, "SIGSEGV") && Has(end.message, "CrashOnTheHost")) << end.message;
+    EXPECT_FALSE(Has(end.message, "Thread switches")) << end.message;
+  }
+}
+
+TEST(VirtualHost, HidesNoSecondCloseOfAReusedNumber) {
+  const Case end = RunCase([] {
+    const int fd = eventfd(0, 0);
+    close(fd);
+    const int file = open("/dev/zero", O_RDONLY);
+    close(fd);
+    CMAPSIM_CHECK(close(file) == 0);
+  });
+  EXPECT_FALSE(end.passed);
+  EXPECT_TRUE(Has(end.why_world, "close of a descriptor that is not open")) << end.why_world;
+}
+
 TEST(VirtualHost, LeavesToWorldsWhatItCannotDoExactly) {
+  static bool is_destroyed = false;
+  static pthread_key_t key = 0;
+  ASSERT_EQ(pthread_key_create(&key, [](void* /*value*/) { is_destroyed = true; }), 0);
   const std::map<std::string, Body> bodies = {
+      {"pthread key",
+       [] {
+         std::thread([] { pthread_setspecific(key, &key); }).join();
+         CMAPSIM_CHECK(is_destroyed);
+       }},
+      {"getppid", [] { CMAPSIM_CHECK(syscall(SYS_getppid) >= 0); }},
+      {"/run", [] { CMAPSIM_CHECK(access("/etc/../run", F_OK) == 0); }},
+      {"poll of a descriptor",
+       [] {
+         pollfd closed = {eventfd(0, 0), POLLIN, 0};
+         CMAPSIM_CHECK(close(closed.fd) == 0 && poll(&closed, 1, 0) == 1);
+       }},
       {"system", [] { CMAPSIM_CHECK(std::system("exit 3") == 3 << 8); }},
       {"host.malloc.errno",
        [] {
@@ -246,11 +318,15 @@ TEST(VirtualHost, LeavesToWorldsWhatItCannotDoExactly) {
          const rlimit none = {0, 0};
          CMAPSIM_CHECK(setrlimit(RLIMIT_NOFILE, &none) == 0 && eventfd(0, 0) < 0);
        }},
-      {"pthread_attr_setstacksize",
+      {"stack size",
        [] {
          pthread_attr_t attributes;
          pthread_attr_init(&attributes);
-         CMAPSIM_CHECK(pthread_attr_setstacksize(&attributes, 1 << 17) == 0);
+         pthread_attr_setstacksize(&attributes, 1 << 17);
+         pthread_t thread;
+         pthread_create(
+             &thread, &attributes, [](void* none) { return none; }, nullptr);
+         CMAPSIM_CHECK(pthread_join(thread, nullptr) == 0);
        }},
       {"a limit", [] {
          while (std::chrono::steady_clock::now().time_since_epoch() > 0s && cmapsim::Now() < 1ms) {
@@ -332,9 +408,7 @@ TEST(Property, ShrinksInWorlds) {
     const bool fails = ++cases == 1;
     cmapsim::Property([=] {
       RC_ASSERT(!fails);
-      const int fd = eventfd(0, 0);
-      RC_LOG() << (fd < 64 ? "world" : "host");
-      close(fd);
+      RC_LOG() << (IsInWorld() ? "world" : "host");
     });
     hosted += cmapsim::internal::Noted(CMAPSIM_NOTE_LOG) == "host" ? 1 : 0;
   }));

@@ -28,8 +28,10 @@
 #include "sim/world/kernel/shared/memory.h"
 #include "testing/unit/body.h"
 #include "testing/unit/coverage.h"
+#include "testing/unit/crash_places.h"
 #include "testing/unit/engines/body_process.h"
 #include "testing/unit/engines/host_engine.h"
+#include "testing/unit/engines/hosted_crash.h"
 #include "testing/unit/refusal.h"
 #include "testing/unit/sanitizers.h"
 #include "testing/unit/test_result.h"
@@ -119,6 +121,7 @@ void StayOnThisProcessor() {
   Body own(engine, reports, {}, /*is_forked=*/true);
   WatchAllocations();
   engine.Run([&] {
+    RecordCrashOfCase();
     own.Run(body, context);
     own.EndProcess(0);
   });
@@ -184,6 +187,7 @@ ErrorOr<BodyEnd> RunHosted(void (*body)(void* context), void* context, std::stri
   if (HasHighDescriptor()) return Error("the program has an open file descriptor above 63");
   SharedReports reports;
   engine.Clear();
+  const SharedState& crash = NewCrashRecord();
   PrepareCoverage();
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
   const pid_t child = fork();
@@ -211,6 +215,7 @@ ErrorOr<BodyEnd> RunHosted(void (*body)(void* context), void* context, std::stri
     if (!has_ended || kind == EndingKind::kLivelock || kind == EndingKind::kLimit)
       return Error("a case exceeded a limit of the virtual host");
   }
+  end.places = CrashPlaces(crash);
   output = printed.Read();
   reports.CopyTo(end);
   return end;

@@ -2,8 +2,10 @@
 
 #include <cstdio>
 #include <string>
+#include <string_view>
 #include <utility>
 
+#include "sim/plan/trace/line.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/engines/hosted_body.h"
 #include "testing/unit/test_result.h"
@@ -18,6 +20,31 @@ bool HasPassed(const BodyEnd& end) {
   return result.view().passed != 0;
 }
 
+// Such a failure is real on any engine, even if it depends on addresses or on stale memory.
+bool HasCrashed(const BodyEnd& end) {
+  return end.ending.kind == EndingKind::kCrash || HasSanitizerReport(end.errors);
+}
+
+// The trace has a line for each pthread_create. The thread of cmapsim_after appears when it runs.
+bool HasHadThreads(const BodyEnd& hosted) {
+  for (std::string_view trace = hosted.trace; !trace.empty();) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '|' && (line.Word(0) == "task" || line.Word(0) == "switch")) return true;
+  }
+  return false;
+}
+
+BodyEnd WithRemarkOnRerun(BodyEnd hosted, bool has_passed_in_world) {
+  std::string remark = "This case failed on the virtual host, but ";
+  remark += has_passed_in_world ? "passed" : "failed differently";
+  remark += " when it was rerun in a world";
+  remark += HasHadThreads(hosted) ? ". Thread switches occur at different points in a world" : "";
+  remark +=
+      ", so a unit test may not reproduce the failure. The report below is from the virtual host.";
+  hosted.reports.insert(hosted.reports.begin(), {CMAPSIM_FAILED, "", 0, std::move(remark)});
+  return hosted;
+}
+
 }  // namespace
 
 BodyEnd RunCase(void (*body)(void* context), void* context) {
@@ -30,16 +57,16 @@ BodyEnd RunCase(void (*body)(void* context), void* context) {
     return *std::move(hosted);
   }
   BodyEnd end = RunBody(body, context);
-  if (!hosted || !HasPassed(end)) {
-    end.notes[CMAPSIM_NOTE_WORLD] = hosted ? "a case failed" : hosted.error();
+  if (!hosted) {
+    end.notes[CMAPSIM_NOTE_WORLD] = hosted.error();
     return end;
   }
-  const std::string remark =
-      "This case failed on the virtual host, but passed when it was rerun in a world. Thread "
-      "switches occur at different points in a world, so a unit test may not reproduce the "
-      "failure. The trace below is from the virtual host.";
-  hosted->reports.insert(hosted->reports.begin(), {CMAPSIM_FAILED, "", 0, remark});
-  return *std::move(hosted);
+  const bool has_passed = HasPassed(end);
+  if (HasCrashed(*hosted) ? !HasCrashed(end) : has_passed && HasHadThreads(*hosted))
+    return WithRemarkOnRerun(*std::move(hosted), has_passed);
+  end.notes[CMAPSIM_NOTE_WORLD] =
+      has_passed ? "a case failed on the virtual host, but passed in a world" : "a case failed";
+  return end;
 }
 
 }  // namespace unit

@@ -1,7 +1,8 @@
 // Chooses where a case of a property runs: on the virtual host if it can, and otherwise in a world.
 //
 // A case that fails on the virtual host is repeated in a world, because unit tests and debuggers
-// run there. Only one of the two runs prints anything, and counts for coverage.
+// run there. Only one of the two runs prints anything, and counts for coverage. The world's verdict
+// holds, unless the virtual host has found a crash, a sanitizer's report or a failure with threads.
 #pragma once
 
 #include "testing/unit/forked_body.h"
