@@ -168,6 +168,7 @@ TESTS = {
     "run_processes_test": [
         "//sim/world/kernel/tests:descriptors_test_program",
         "//sim/world/kernel/tests:processes_test_program",
+        "//sim/world/kernel/tests:threads_test_program",
     ],
     "run_programs_test": [
         "//fixtures/programs:file_times",

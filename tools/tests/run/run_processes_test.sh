@@ -8,7 +8,7 @@ source tools/tests/run_testing.sh
 
 test_case 'Linux answers as it does without a world'
 
-for program in sim/world/kernel/tests/{processes,descriptors}_test_program; do
+for program in sim/world/kernel/tests/{processes,descriptors,threads}_test_program; do
   "$program" "$work" >"$work/linux" || fail "$program" 'fails without a world'
   run 0 -- "$program" "$work"
   same_files 'differs from Linux' "$work/linux" "$work/out"

@@ -31,6 +31,7 @@
 #include <thread>
 
 #include "sim/world/kernel/tests/printing.h"
+#include "sim/world/kernel/tests/sections.h"
 
 namespace {
 
@@ -62,17 +63,24 @@ void Pipes() {
   Print("read", static_cast<long>(size));
   Print("writer", StatusOf(writer));
   close(ends[0]);
+  Print("killed by SIGPIPE", StatusOf(Child([&] {
+          signal(SIGPIPE, SIG_DFL);
+          return pipe(ends.data()) + close(ends[0]) + static_cast<int>(write(ends[1], "x", 1));
+        })));
+}
+
+void BrokenPipe() {
+  caught = 0;
+  char byte = 0;
   std::array<int, 2> closed;
   Print("pipe2", pipe2(closed.data(), O_NONBLOCK));
-  Print("read nothing", read(closed[0], got.data(), 1));
+  Print("read nothing", read(closed[0], &byte, 1));
   close(closed[0]);
   Handle(SIGPIPE, 0);
   Print("write to nobody", write(closed[1], "x", 1));
   Print("caught", caught);
-  Print("killed by SIGPIPE", StatusOf(Child([&] {
-          signal(SIGPIPE, SIG_DFL);
-          return static_cast<int>(write(closed[1], "x", 1));
-        })));
+  Print("write to nothing", write(-1, &byte, 1));
+  Print("read from nothing", read(-1, &byte, 1));
 }
 
 // A handler on a stack of its own, which makes calls, gets another signal, and learns who sent it.
@@ -117,21 +125,38 @@ void HandlerStacks() {
   signal(SIGUSR2, SIG_DFL);
 }
 
-void Signals() {
-  caught = 0;
-  Handle(SIGUSR1, 0);
-  Handle(SIGUSR2, SA_RESTART);
-  Print("raise", raise(SIGUSR1));
-  Print("caught", caught);
+sigset_t Block(int signal) {
   sigset_t set;
   sigemptyset(&set);
-  sigaddset(&set, SIGUSR1);
+  sigaddset(&set, signal);
   sigprocmask(SIG_BLOCK, &set, nullptr);
+  return set;
+}
+
+void OwnSignals() {
+  caught = 0;
+  Handle(SIGUSR1, 0);
+  Print("raise", raise(SIGUSR1));
+  Print("caught", caught);
+  const sigset_t set = Block(SIGUSR1);
   kill(getpid(), SIGUSR1);
   Print("blocked", caught);
+  sigprocmask(SIG_UNBLOCK, &set, nullptr);
+  Print("unblocked", caught);
+}
+
+void AwaitedSignals() {
+  const sigset_t set = Block(SIGUSR1);
+  kill(getpid(), SIGUSR1);
   const timespec at_once = {};
   Print("sigtimedwait", sigtimedwait(&set, nullptr, &at_once));
   Print("none left", sigtimedwait(&set, nullptr, &at_once));
+}
+
+void SignalsOfChildren() {
+  Handle(SIGUSR1, 0);
+  Handle(SIGUSR2, SA_RESTART);
+  const sigset_t set = Block(SIGUSR1);
   const int fd = signalfd(-1, &set, 0);
   const pid_t sender = Child([] { return kill(getppid(), SIGUSR1); });
   signalfd_siginfo got = {};
@@ -179,14 +204,11 @@ void Signals() {
   Print("no child", waitpid(-1, nullptr, 0));
 }
 
-void Timers() {
+void Alarms() {
   caught = 0;
   Handle(SIGALRM, 0);
   const itimerval soon = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_usec = 20'000}};
-  sigset_t set;
-  sigemptyset(&set);
-  sigaddset(&set, SIGALRM);
-  sigprocmask(SIG_BLOCK, &set, nullptr);
+  const sigset_t set = Block(SIGALRM);
   Print("setitimer", setitimer(ITIMER_REAL, &soon, nullptr));
   sigset_t none;
   sigemptyset(&none);
@@ -200,11 +222,19 @@ void Timers() {
   Print("pselect", pselect(fd + 1, &reads, nullptr, nullptr, nullptr, &none));
   Print("its set stays", FD_ISSET(fd, &reads));
   sigprocmask(SIG_UNBLOCK, &set, nullptr);
-  const itimerspec once = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 20'000'000}};
-  timerfd_settime(fd, 0, &once, nullptr);
-  pollfd polled = {fd, POLLIN, 0};
   const itimerval never = {.it_interval = {}, .it_value = {.tv_sec = INT64_MAX, .tv_usec = 0}};
   Print("the longest timer", setitimer(ITIMER_REAL, &never, nullptr));
+  Print("it does not expire", usleep(1000));
+}
+
+constexpr itimerspec kOnce = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 20'000'000}};
+constexpr itimerspec kNoTime = {.it_interval = {},
+                                .it_value = {.tv_sec = 0, .tv_nsec = 2'000'000'000}};
+
+void TimerDescriptors() {
+  const int fd = timerfd_create(CLOCK_MONOTONIC, 0);
+  timerfd_settime(fd, 0, &kOnce, nullptr);
+  pollfd polled = {fd, POLLIN, 0};
   Print("poll a timer", poll(&polled, 1, 5000));
   uint64_t times = 0;
   Print("timerfd", read(fd, &times, sizeof times) > 0 ? static_cast<long>(times) : -1);
@@ -213,19 +243,19 @@ void Timers() {
                               .it_value = {.tv_sec = time(nullptr) - 5, .tv_nsec = 0}};
   timerfd_settime(passed, TFD_TIMER_ABSTIME, &earlier, nullptr);
   Print("an instant that has passed", read(passed, &times, sizeof times));
-  const itimerspec wrong = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 2'000'000'000}};
-  Print("no time", timerfd_settime(passed, 0, &wrong, nullptr));
+  Print("no time", timerfd_settime(passed, 0, &kNoTime, nullptr));
+}
+
+void PosixTimers() {
   timer_t timer = {};
   sigevent event = {};
   event.sigev_notify = SIGEV_SIGNAL;
   event.sigev_signo = SIGUSR1;
   event.sigev_value.sival_int = 42;
   Print("timer_create", timer_create(CLOCK_MONOTONIC, &event, &timer));
-  sigemptyset(&set);
-  sigaddset(&set, SIGUSR1);
-  sigprocmask(SIG_BLOCK, &set, nullptr);
-  Print("no time", timer_settime(timer, 0, &wrong, nullptr));
-  timer_settime(timer, 0, &once, nullptr);
+  const sigset_t set = Block(SIGUSR1);
+  Print("no time", timer_settime(timer, 0, &kNoTime, nullptr));
+  timer_settime(timer, 0, &kOnce, nullptr);
   siginfo_t got = {};
   Print("sigwaitinfo", sigwaitinfo(&set, &got));
   Print("its value", got.si_value.sival_int);
@@ -233,10 +263,7 @@ void Timers() {
   timer_delete(timer);
 }
 
-void Descriptors() {
-  char none = 0;
-  Print("write to nothing", write(-1, &none, 1));
-  Print("read from nothing", read(-1, &none, 1));
+void SocketPair() {
   std::array<int, 2> ends;
   Print("socketpair", socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()));
   pollfd polled = {ends[0], POLLIN | POLLOUT, 0};
@@ -264,6 +291,9 @@ void Descriptors() {
   Print("recv in vain", recv(ends[0], bytes.data(), bytes.size(), 0));
   close(ends[1]);
   Print("end", recv(ends[0], bytes.data(), bytes.size(), 0));
+}
+
+void SharedCounter() {
   const int counter = eventfd(0, 0);
   const pid_t child = Child([&] {
     const uint64_t value = 5;
@@ -324,7 +354,7 @@ void Names() {
   Print("shm_unlink", shm_unlink(file.c_str()));
 }
 
-void Locks() {
+void Conditions() {
   std::mutex mutex;
   std::condition_variable condition;
   int turn = 0;
@@ -344,6 +374,14 @@ void Locks() {
   }
   other.join();
   Print("turns", turn);
+  sem_t never;
+  sem_init(&never, 0, 0);
+  timespec until = {};
+  clock_gettime(CLOCK_REALTIME, &until);
+  Print("sem_timedwait", sem_timedwait(&never, &until));
+}
+
+void Cancellation() {
   pthread_t sleeper = {};
   sem_t begins;
   sem_init(&begins, 0, 0);
@@ -357,6 +395,9 @@ void Locks() {
   Print("pthread_cancel", pthread_cancel(sleeper));
   Print("pthread_join", pthread_join(sleeper, &outcome));
   Print("it was cancelled", outcome == PTHREAD_CANCELED);
+}
+
+void SharedSemaphores() {
   void* const memory =
       mmap(nullptr, 4096, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   auto* const semaphores = static_cast<sem_t*>(memory);
@@ -374,9 +415,6 @@ void Locks() {
     sem_wait(&semaphores[1]);
   }
   Print("semaphores between processes", StatusOf(child));
-  timespec until = {};
-  clock_gettime(CLOCK_REALTIME, &until);
-  Print("sem_timedwait", sem_timedwait(&semaphores[0], &until));
 }
 
 // A world answers these by shortcuts from here on. Returns whether that has changed getppid.
@@ -411,22 +449,28 @@ bool CallOften() {
   return *code != before;
 }
 
-void CallAll() {
-  Pipes();
-  HandlerStacks();
-  Signals();
-  Timers();
-  Descriptors();
-  Names();
-  Locks();
-}
+const Sections kSections = {{"Pipes", &Pipes, Needs::kWorld},
+                            {"BrokenPipe", &BrokenPipe, Needs::kHost},
+                            {"HandlerStacks", &HandlerStacks, Needs::kWorld},
+                            {"OwnSignals", &OwnSignals, Needs::kHost},
+                            {"AwaitedSignals", &AwaitedSignals, Needs::kIdleMachine},
+                            {"SignalsOfChildren", &SignalsOfChildren, Needs::kWorld},
+                            {"Alarms", &Alarms, Needs::kIdleMachine},
+                            {"TimerDescriptors", &TimerDescriptors, Needs::kHost},
+                            {"PosixTimers", &PosixTimers, Needs::kWorld},
+                            {"SocketPair", &SocketPair, Needs::kIdleMachine},
+                            {"SharedCounter", &SharedCounter, Needs::kWorld},
+                            {"Names", &Names, Needs::kWorld},
+                            {"Conditions", &Conditions, Needs::kHost},
+                            {"Cancellation", &Cancellation, Needs::kIdleMachine},
+                            {"SharedSemaphores", &SharedSemaphores, Needs::kWorld}};
 
 }  // namespace
 
 int main(int argc, char** /*argv*/) {
-  if (argc == 1) CallAll();
+  if (argc == 1) kSections.Run();
   const bool has_shortcut = CallOften();
   if (argc > 1) return has_shortcut ? 0 : 1;
-  CallAll();
+  kSections.Run();
   return 0;
 }

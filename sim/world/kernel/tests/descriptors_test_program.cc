@@ -21,6 +21,7 @@
 #include <string_view>
 
 #include "sim/world/kernel/tests/printing.h"
+#include "sim/world/kernel/tests/sections.h"
 
 namespace {
 
@@ -56,10 +57,22 @@ void Timers() {
   close(periodic);
   const int unset = timerfd_create(CLOCK_MONOTONIC, 0);
   Print("a new timer with the old number", GetsReady(unset, 10));
+  const itimerspec never = {{}, {INT64_MAX, 0}};
+  timerfd_settime(unset, TFD_TIMER_ABSTIME, &never, nullptr);
+  Print("at the end of time", GetsReady(unset, 1));
+  itimerspec left = {};
+  Print("no timer", timerfd_gettime(Pipe()[0], &left));
+}
+
+void CopiedTimer() {
   const int original = StartTimer(10, 0);
   const int copy = dup(original);
   close(original);
   Print("a copy", GetsReady(copy, 5000));
+}
+
+void InheritedTimers() {
+  const int unset = timerfd_create(CLOCK_MONOTONIC, 0);
   const int inherited = StartTimer(10, 0);
   const pid_t child = Child([&] {
     dup2(inherited, STDIN_FILENO);
@@ -70,12 +83,8 @@ void Timers() {
   const itimerspec soon = {{}, {0, 10'000'000}};
   StatusOf(Child([&] { return timerfd_settime(unset, 0, &soon, nullptr); }));
   Print("set by a child that has ended", GetsReady(unset, 5000));
-  const itimerspec never = {{}, {INT64_MAX, 0}};
-  timerfd_settime(unset, TFD_TIMER_ABSTIME, &never, nullptr);
-  Print("at the end of time", GetsReady(unset, 1));
-  itimerspec left = {};
-  Print("no timer", timerfd_gettime(Pipe()[0], &left));
 
+  itimerspec left = {};
   sigevent silent = {};
   silent.sigev_notify = SIGEV_NONE;
   const itimerspec later = {{}, {1000, 0}};
@@ -118,11 +127,16 @@ void Refusals() {
   Print("half a counter", read(eventfd(0, 0), bytes.data(), 4));
   Print("read an epoll instance", read(epoll_create1(0), bytes.data(), 8));
   Print("write a timer", write(timerfd_create(CLOCK_MONOTONIC, 0), bytes.data(), 8));
-  Print("splice into itself", splice(ends[0], nullptr, ends[1], nullptr, 1, 0));
   const std::array<uint32_t, 2> words = {};
   const auto* const odd = reinterpret_cast<const char*>(words.data()) + 1;
   Print("an odd futex", syscall(SYS_futex, odd, FUTEX_WAIT, 0, nullptr));
   Print("no bits", syscall(SYS_futex, words.data(), FUTEX_WAIT_BITSET, 0, nullptr, nullptr, 0));
+}
+
+void RefusalsOfRawCalls() {
+  const Ends ends = Pipe();
+  const std::array<uint32_t, 2> words = {};
+  Print("splice into itself", splice(ends[0], nullptr, ends[1], nullptr, 1, 0));
   Print("half a mask", syscall(SYS_rt_sigsuspend, words.data(), 4));
   Print("poll nothing", syscall(SYS_poll, nullptr, 1, -1));
   Print("random bytes for nowhere", syscall(SYS_getrandom, nullptr, 1, 0));
@@ -204,16 +218,21 @@ void Owners() {
   Print("nobody", fcntl(ends[1], F_SETOWN, writer));
 }
 
+const Sections kSections = {{"Timers", &Timers, Needs::kHost},
+                            {"CopiedTimer", &CopiedTimer, Needs::kIdleMachine},
+                            {"InheritedTimers", &InheritedTimers, Needs::kWorld},
+                            {"LongWrite", &LongWrite, Needs::kWorld},
+                            {"Refusals", &Refusals, Needs::kHost},
+                            {"RefusalsOfRawCalls", &RefusalsOfRawCalls, Needs::kWorld},
+                            {"Locks", &Locks, Needs::kWorld},
+                            {"Owners", &Owners, Needs::kWorld}};
+
 }  // namespace
 
 int main(int argc, char** argv) {
   if (argc != 2) return 2;
   if (argv[1] == std::string_view("read")) return Expirations(STDIN_FILENO) == 1 ? 0 : 1;
-  Timers();
-  LongWrite();
-  Refusals();
+  kSections.Run();
   NamedPipes(argv[1]);
-  Locks();
-  Owners();
   return 0;
 }
