@@ -125,7 +125,7 @@ bool IsInSanitizer(const void* code) {
   return dladdr(code, &file) != 0 && IsSanitizerRuntime(file.dli_fname);
 }
 
-// NeedWorld keeps only a view of the text. This allocates nothing, because malloc may be the caller.
+// NeedWorld keeps only a view of the text. This does not allocate, as malloc may be the caller.
 [[noreturn]] void NeedWorldFor(VirtualHost& host, std::string_view begin, std::string_view end) {
   static std::array<char, 256> text;
   size_t size = begin.copy(text.data(), text.size());
