@@ -92,10 +92,11 @@ void HoldForWaitingCalls(uint32_t first, uint32_t last) {
 
 std::span<const HeldFile> HeldFiles() {
   // Moves them to the end of the table.
-  const auto own = std::ranges::partition(AllHeldFiles(), [](const HeldFile& file) {
+  const std::span<HeldFile> all = AllHeldFiles();
+  const auto own = std::partition(all.begin(), all.end(), [](const HeldFile& file) {
     return file.process != Me().process || file.thread != Own().index;
   });
-  return {own.begin(), own.end()};
+  return {own, all.end()};
 }
 
 uint32_t NextDuplicate(uint32_t first) {
