@@ -118,6 +118,7 @@ filegroup(
 ) for name, size in [
     ("cc_arguments_test", "large"),
     ("cc_forks_test", "medium"),
+    ("cc_handles_test", "medium"),
     ("cc_idle_test", "medium"),
     ("cc_limits_test", "medium"),
     ("cc_node_test", "large"),

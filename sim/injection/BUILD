@@ -1,6 +1,5 @@
 # This directory counts calls of the C library, and injects faults into them. Aliases such as open64
-# are rows of composed/composed.inc, and the calls of libcmap in a program's trace are rows of
-# cmap_calls.inc.
+# are rows of composed/composed.inc.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests", "cc_library")
 

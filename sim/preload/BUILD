@@ -49,7 +49,7 @@ cc_library(
     alwayslink = 1,
 )
 
-# Writes a process's calls of libcmap to its trace. Its definitions come before libcmap's own.
+# Wraps a process's calls of libcmap. Its definitions come before libcmap's own.
 cc_library(
     name = "program_calls",
     srcs = [
@@ -57,7 +57,10 @@ cc_library(
         "program_multicasts.cc",
         "program_symbols.cc",
     ],
-    deps = [":preload"],
+    deps = [
+        ":preload",
+        "//sim/runtime/calls",
+    ],
     alwayslink = 1,
 )
 

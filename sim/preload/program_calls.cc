@@ -1,160 +1,34 @@
-// Writes a program's calls of libcmap to its trace. The lines have the form of a plan's steps
-// (sim/plan/client/client_task.cc), and their numbers follow those of the plan's steps.
-//
-//   0 > 5 set handle=h1 key=test.a value=uint8:1
-//   0 < 5 CS_OK
+// Binds the wrapper of library calls (sim/runtime/calls/wrapper.h) to the processes of a world.
 //
 // The definitions below come before libcmap's in the dynamic linker's order, and call libcmap's.
-// They also inject the faults `libcmap.call.*`. A call that libcmap makes of its own functions is
-// part of the outer one. Calls through pointers from dlsym(3), as Python makes them, come here too
-// (program_symbols.cc).
+// Calls through pointers from dlsym(3), as Python makes them, come here too (program_symbols.cc).
 //
-// For these faults, even a delay of 0 and an ignored signal count as injected.
+// For the faults `libcmap.call.*`, even a delay of 0 and an ignored signal count as injected.
 #include "sim/preload/program_calls.h"
 
-#include <corosync/cmap.h>
 #include <dlfcn.h>
+#include <sys/auxv.h>
 
 #include <cerrno>
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "sim/injection/caller.h"
-#include "sim/injection/cmap_handles.h"
-#include "sim/injection/cmap_lines.h"
 #include "sim/injection/counted/world_client.h"
-#include "sim/injection/definitions.h"
-#include "sim/plan/plan.h"
-#include "sim/plan/trace/trace.h"
 #include "sim/preload/facts/leak_check.h"
 #include "sim/preload/world_program.h"
+#include "sim/runtime/calls/definitions.h"
+#include "sim/runtime/calls/handle_notes.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
 inline namespace preload {
 namespace {
-
-thread_local bool t_in_library = false;
-thread_local bool t_in_get_string = false;
-
-// Names by first appearance: h1, h2. All processes of a world count together.
-class Names {
- public:
-  explicit Names(int64_t ProgramState::*last) : last_(last) {}
-  int64_t Of(uint64_t raw) {
-    const auto [at, fresh] = seen_.try_emplace(raw, static_cast<int64_t>(seen_.size()) + 1);
-    if (fresh) at->second = ++(TheProgram().*last_);
-    return at->second;
-  }
-
- private:
-  int64_t ProgramState::*last_;
-  std::map<uint64_t, int64_t> seen_;
-};
-Names g_handles(&ProgramState::handles);
-Names g_trackers(&ProgramState::trackers);
-Names g_iterators(&ProgramState::iterators);
-
-// A run with faults of libcmap follows the calls even if its trace leaves them out.
-TraceWriter& BeginCallLine(char mark) {
-  static constinit TraceWriter discarded;
-  return g_world_client->traces ? WorldLine(mark) : discarded;
-}
-
-// One line of a call. It is written as the harness, so that interposed calls pass through.
-class CallLine {
- public:
-  CallLine(char mark, int64_t call) : line_(BeginCallLine(mark).By(WorldTask()).Int(call)) {
-    RunningThread().keeps_turn = true;  // until the line ends: others write to the trace too
-  }
-  ~CallLine() {
-    line_.End();
-    RunningThread().keeps_turn = false;
-  }
-  CallLine(const CallLine&) = delete;
-  CallLine& operator=(const CallLine&) = delete;
-
-  [[nodiscard]] TraceWriter& text() { return line_; }
-
- private:
-  TraceWriter& line_;
-  const HarnessScope harness_;
-};
-
-// Makes the call, and records for the end of the run how many connections the program has open, and
-// whether it has tracked or dispatched.
-template <typename Real>
-cs_error_t CountConnections(std::string_view name, Real real) {
-  if (name == "track_add") TheProgram().tracks = true;
-  if (name == "dispatch") TheProgram().dispatches = true;
-  const bool opens = name.starts_with("initialize");
-  if ((!opens && name != "finalize") || !IsMainProcessOfProgram()) return real();
-  // cmap_initialize calls cmap_initialize_map, which must not count as a second connection.
-  const bool before = std::exchange(t_in_library, true);
-  const cs_error_t result = real();
-  t_in_library = before;
-  if (result == CS_OK) g_world_client->shared.connections_left += opens ? 1 : -1;
-  return result;
-}
-
-enum class HandleState : uint8_t { kOpen, kClosed, kNeverOpened };
-
-// What cmap_initialize has given this process. A child of fork inherits it, as it does the handles.
-auto& HandleStates() {
-  static auto* const states = new std::map<cmap_handle_t, HandleState>;
-  return *states;
-}
-
-// This also works before main, because a constructor may connect.
-void SetHandleState(cmap_handle_t handle, HandleState state) {
-  const int error = errno;
-  if (IsCountedInWorld()) {
-    const HarnessScope harness;
-    HandleStates()[handle] = state;
-  }
-  errno = error;
-}
-
-// Makes a call that returns a handle. libcmap stores one even if it then fails to connect.
-template <typename Real>
-cs_error_t WatchHandle(Op /*function*/, Real real, cmap_handle_t* handle, auto... /*others*/) {
-  const cs_error_t result = real();
-  if (handle != nullptr)
-    SetHandleState(*handle, result == CS_OK ? HandleState::kOpen : HandleState::kNeverOpened);
-  return result;
-}
-
-// Makes a call that takes a handle, and notes the first wrong one before any fault. Cleanup code
-// may pass 0 or finalize twice, and a dispatching thread may outlive its connection.
-template <typename Real>
-cs_error_t WatchHandle(Op function, Real real, cmap_handle_t handle, auto... /*others*/) {
-  static bool is_noted = false;
-  bool is_wrong = false;
-  bool is_closed = false;
-  if (InWorld() && !is_noted && handle != 0 && TheProgram().injections == 0) {
-    const HarnessScope harness;
-    const auto known = HandleStates().find(handle);
-    is_closed = known != HandleStates().end() && known->second == HandleState::kClosed;
-    // Set is_noted now, so that libcmap's calls of its own functions are left out.
-    is_noted = is_wrong = known == HandleStates().end() || (is_closed && SendsRequest(function));
-  }
-  const int64_t call = is_wrong ? TheProgram().next_call - 1 : 0;
-  const cs_error_t result = real();
-  if (function == Op::kFinalize && result == CS_OK) SetHandleState(handle, HandleState::kClosed);
-  if (!is_wrong || result != CS_ERR_BAD_HANDLE) return result;
-  const HarnessScope harness;
-  TheProgram().Note(std::string(is_closed ? "misused closed " : "misused unknown ") +
-                    std::to_string(call) + " " + g_world_client->program.name.data() +
-                    " calls cmap_" + std::string(OpName(function)) + " with a handle that " +
-                    (is_closed ? "it has already finalized" : "cmap_initialize never returned") +
-                    "; the call returns CS_ERR_BAD_HANDLE\n");
-  return result;
-}
 
 // Only cmap_get_string has the arguments of the second function. A unit test follows its blocks
 // itself.
@@ -174,49 +48,140 @@ bool HasFailed(cs_error_t result, const char* key) {
 
 // The kernel counts each request as useful work (sim/world/kernel/work.h). But a program that
 // repeats a failing request waits busily for the service, so such a call counts as busy here.
-template <typename Real>
-cs_error_t CountCall(std::string_view name, const char* key, Real real) {
-  const Work before = RunningThread().work;
-  const cs_error_t result = CountConnections(name, real);
+void CountFailedCallAsBusy(const LibraryCall& call, cs_error_t result, const Work& before) {
   Work& work = RunningThread().work;
-  if (!HasFailed(result, key) || work.idle <= before.idle) return result;
+  if (!HasFailed(result, call.arguments.key) || work.idle <= before.idle) return;
   const uint64_t busy = before.busy + (work.idle - before.idle);
   const bool was_work = std::exchange(work.busy, busy) != busy;
   // The kernel checks `busy` only at the end of a turn. If turns always end inside a call, the
   // kernel never sees this count, so end a turn here.
   const bool is_due = busy > kMostIdleCalls && busy / kCallsOfATurn != before.busy / kCallsOfATurn;
   if (was_work && is_due) CallKernel(kEndTurn);
-  return result;
 }
 
-// `inputs` and `outputs` add fields to the lines of the call and of its return with CS_OK.
-template <typename Real, typename Inputs, typename Outputs>
-cs_error_t Traced(Op function, const char* key, Real real, Inputs inputs, Outputs outputs) {
-  if (t_in_library || !InWorld()) return real();
-  const std::string_view name = OpName(function);
-  if (g_world_client->before_connecting != nullptr && name.starts_with("initialize")) {
-    std::exchange(g_world_client->before_connecting, nullptr)();
-  }
-  const bool follows = g_world_client->traces || g_world_client->of_program.has_libcmap_faults();
-  if (!follows || !RunningThread().of_program) return CountCall(name, key, real);
-  const int64_t call = TheProgram().next_call++;
-  {
-    CallLine line('>', call);
-    inputs(line.text().Word(name));
-  }
-  const auto injected = static_cast<cs_error_t>(BeginLibcmapCall(function, key));
-  t_in_library = true;
-  t_in_get_string = name == "get_string";
-  const cs_error_t result = CountCall(name, key, [&] { return injected != 0 ? injected : real(); });
-  t_in_library = t_in_get_string = false;
-  {
-    CallLine line('<', call);
-    line.text().Word(CsErrorName(result));
-    if (result == CS_OK) outputs(line.text());
-  }
-  EndLibcmapCall();
-  return result;
+// Returns nothing unless `cmapsim run` will read the notes. A search reads its traces instead.
+std::optional<HandleNotes> NotesForRun() {
+  const ProgramState& state = TheProgram();
+  if (state.takes_notes || TheAdopted().expected || state.notes_size > state.notes.size() / 2)
+    return std::nullopt;
+  // NOLINTNEXTLINE(performance-no-int-to-ptr)
+  return HandleNotes(reinterpret_cast<const char*>(getauxval(AT_EXECFN)),
+                     [](void* /*context*/, std::string_view part) { TheProgram().Note(part); });
 }
+
+// The count is in shared memory, so that the command gets it however the process ends.
+void CountConnections(const LibraryCall& call) {
+  if (!IsMainProcessOfProgram() || call.IsPartOfConnecting()) return;
+  auto& left = g_world_client->shared.connections_left;
+  if (call.function.Connects()) {
+    ++left;
+    if (const auto notes = NotesForRun()) notes->Opened(*call.arguments.opened, call.origin());
+  } else if (call.function.Disconnects() &&
+             left > 0) {  // a constructor's connection is not counted
+    --left;
+    if (const auto notes = NotesForRun()) notes->Closed(call.arguments.connection);
+  }
+}
+
+class WorldWrapper final : public CallWrapper {
+ public:
+  struct AtEntry {
+    Work work = {};
+    std::optional<HandleRecord::Closed> closed = {};
+    std::optional<int64_t> misuse = {};  // the number of the call, if its handle is a mistake
+  };
+
+  WorldWrapper() : CallWrapper(/*gets_inner_calls=*/true) {}
+
+  // Connections are also recorded before main, because a constructor may connect.
+  [[nodiscard]] static bool Observes(const WrappedFunction& function) {
+    if (InWorld()) return true;
+    if (!function.Connects() && !function.Disconnects()) return false;
+    const int error = errno;
+    const bool is_counted = IsCountedInWorld();
+    errno = error;
+    return is_counted;
+  }
+
+  [[nodiscard]] AtEntry BeforeLibrary(const LibraryCall& call) {
+    if (!InWorld()) return {};
+    if (call.function.op == Op::kTrackAdd) TheProgram().tracks = true;
+    if (call.function.op == Op::kDispatch) TheProgram().dispatches = true;
+    AtEntry entry = {.work = RunningThread().work};
+    if (call.function.Connects() || call.injected != 0) return entry;
+    entry.closed = handles().FindClosed(call.used());
+    // Set has_misuse_ now, so that libcmap's calls of its own functions are left out.
+    if (IsMisuse(call) && !std::exchange(has_misuse_, true))
+      entry.misuse = TheProgram().next_call - 1;
+    return entry;
+  }
+
+  void AfterLibrary(const LibraryCall& call, cs_error_t result, const AtEntry& entry) {
+    if (!InWorld()) return;
+    if (entry.misuse) has_misuse_ = result == CS_ERR_BAD_HANDLE;
+    if (result == CS_OK) CountConnections(call);
+    if (result == CS_ERR_BAD_HANDLE) NoteWrongHandle(call, entry);
+    if (call.is_of_client) CountFailedCallAsBusy(call, result, entry.work);
+  }
+
+ private:
+  // Whether the connection is wrong before any fault. Cleanup code may pass 0 or finalize twice,
+  // and a dispatching thread may outlive its connection.
+  [[nodiscard]] bool IsMisuse(const LibraryCall& call) const {
+    const HandleId connection = call.used().OfConnection();
+    if (connection.connection == 0 || TheProgram().injections > 0) return false;
+    return !handles().Knows(connection) ||
+           (SendsRequest(call.function.op) && handles().FindClosed(connection));
+  }
+
+  void NoteWrongHandle(const LibraryCall& call, const AtEntry& entry) {
+    const HarnessScope harness;
+    if (entry.closed && call.is_of_client && !std::exchange(has_used_closed_, true)) {
+      if (const auto notes = NotesForRun())
+        notes->UsedClosedHandle(call.origin(), entry.closed->closer);
+    }
+    if (!entry.misuse) return;
+    TheProgram().Note(
+        std::string(entry.closed ? "misused closed " : "misused unknown ") +
+        std::to_string(*entry.misuse) + " " + g_world_client->program.name.data() + " calls " +
+        std::string(call.function.name) + " with a handle that " +
+        (entry.closed ? "it has already finalized" : "cmap_initialize never returned") +
+        "; the call returns CS_ERR_BAD_HANDLE\n");
+  }
+
+  // A run with faults of libcmap numbers the calls even if it has no trace.
+  std::optional<int64_t> NumberCall(const LibraryCall& call) override {
+    WorldClient& client = *g_world_client;
+    if (client.before_connecting != nullptr && call.function.Connects())
+      std::exchange(client.before_connecting, nullptr)();
+    const bool follows = client.traces || client.of_program.has_libcmap_faults();
+    if (!follows || !RunningThread().of_program) return std::nullopt;
+    return TheProgram().next_call++;
+  }
+  // All processes of a world count together.
+  int64_t NumberHandle(HandleKind kind, int64_t /*in_this_process*/) override {
+    ProgramState& state = TheProgram();
+    return ++(kind == HandleKind::kConnection ? state.handles
+              : kind == HandleKind::kIterator ? state.iterators
+                                              : state.trackers);
+  }
+  TraceWriter* BeginLine(char mark) override {
+    if (!g_world_client->traces) return nullptr;
+    TraceWriter& line = WorldLine(mark).By(WorldTask());
+    RunningThread().keeps_turn = true;  // until the line ends: others write to the trace too
+    return &line;
+  }
+  void EndLine(TraceWriter& line) override {
+    line.End();
+    RunningThread().keeps_turn = false;
+  }
+  int BeginFaults(Op function, const char* key) override { return BeginLibcmapCall(function, key); }
+  void EndFaults() override { EndLibcmapCall(); }
+  int& SignalOfCall() override { return RunningThread().raises_in_libcmap; }
+
+  bool has_misuse_ = false;
+  bool has_used_closed_ = false;
+};
 
 // The functions that dlsym found for the program.
 std::map<std::string, void*, std::less<>>& FunctionsFromDlsym() {
@@ -235,23 +200,6 @@ void* FindInModuleOf(const void* address, const char* name) {
   return at == FunctionsFromDlsym().end() ? found : at->second;
 }
 
-void OnNotify(cmap_handle_t handle, cmap_track_handle_t track, int32_t event, const char* key,
-              cmap_notify_value new_value, cmap_notify_value old_value, void* user_data) {
-  const auto* const tracked = static_cast<const Tracked*>(user_data);
-  AddNotification(CallLine('!', tracked->call)
-                      .text()
-                      .Named("handle", "h", g_handles.Of(handle))
-                      .Named("track", "k", g_trackers.Of(track)),
-                  event, key, new_value, old_value);
-  t_in_library = false;
-  // A wait in the callback is not a wait of cmap_dispatch.
-  const int signal = std::exchange(RunningThread().raises_in_libcmap, 0);
-  tracked->notify(handle, track, event, key, new_value, old_value, Inverted(tracked->user_data));
-  RunningThread().raises_in_libcmap = signal;
-  t_in_library = true;
-  const CallLine end('~', tracked->call);
-}
-
 }  // namespace
 
 // If libcmap was loaded with RTLD_LOCAL, it can only be found through
@@ -267,63 +215,29 @@ void* FindFunction(const char* name, void* caller) {
   return FindInModuleOf(caller, name);
 }
 
-bool IsAllocatingForLibcmap() { return t_in_library && !t_in_get_string; }
-
 void RememberFunction(const char* name, void* function) {
   FunctionsFromDlsym().try_emplace(name, function);
 }
 
 }  // namespace preload
+
+CallWrapper& runtime::TheCallWrapper() { return InstanceOf<WorldWrapper>(); }
+
 }  // namespace cmapsim
 
 using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's names follow
 
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
-#define REAL(name)                                                                           \
-  static const auto real =                                                                   \
-      reinterpret_cast<decltype(&::name)>(FindFunction(#name, __builtin_return_address(0))); \
-  if (real == nullptr) return CS_ERR_LIBRARY
-
-#define TRACED(name, parameters, inputs, outputs)                                      \
-  CMAPSIM_DEFINE(cmap_##name, parameters) {                                            \
-    REAL(cmap_##name);                                                                 \
-    const cs_error_t result = Traced(                                                  \
-        OpNamed(#name), KeyIn parameters,                                              \
-        [&] {                                                                          \
-          return WatchHandle(OpNamed(#name),                                           \
-                             [&] { return real parameters; } CMAPSIM_MORE parameters); \
-        },                                                                             \
-        [&]([[maybe_unused]] TraceWriter& line) { inputs; },                           \
-        [&]([[maybe_unused]] TraceWriter& line) {                                      \
-          outputs;                                                                     \
-          ForgetEndedTrackers{#name} parameters;                                       \
-        });                                                                            \
-    if (result == CS_OK) OnSuccess parameters;                                         \
-    return result;                                                                     \
+#define WRAPPED(function, op, effect, kind, parameters, ...)                         \
+  CMAPSIM_DEFINE(function, parameters) {                                             \
+    static const auto real = reinterpret_cast<decltype(&::function)>(                \
+        FindFunction(#function, __builtin_return_address(0)));                       \
+    if (real == nullptr) return CS_ERR_LIBRARY;                                      \
+    if (!WorldWrapper::Observes(kWrapped<Op::op>)) return real parameters;           \
+    const cs_error_t result =                                                        \
+        CMAPSIM_WRAP(InstanceOf<WorldWrapper>(), real, op, parameters, __VA_ARGS__); \
+    if (result == CS_OK) OnSuccess parameters;                                       \
+    return result;                                                                   \
   }
-#include "sim/injection/cmap_calls.inc"
+#include "sim/runtime/calls/functions.inc"
 // NOLINTEND(bugprone-macro-parentheses)
-
-extern "C" cs_error_t cmap_track_add(cmap_handle_t handle, const char* key, int32_t track_type,
-                                     cmap_notify_fn_t notify, void* user_data,
-                                     cmap_track_handle_t* track) {
-  REAL(cmap_track_add);
-  Tracked* tracked = nullptr;
-  const auto call = [&] {
-    return tracked == nullptr ? real(handle, key, track_type, notify, user_data, track)
-                              : real(handle, key, track_type, &OnNotify, tracked, track);
-  };
-  return Traced(
-      Op::kTrackAdd, key, [&] { return WatchHandle(Op::kTrackAdd, call, handle); },
-      [&](TraceWriter& line) {
-        HANDLE.Field("key", KeyText(key)).Field("track", int64_t{track_type});
-        if (notify == nullptr) return;
-        static auto& all = *new std::deque<Tracked>;
-        tracked =
-            &all.emplace_back(Tracked{notify, Inverted(user_data), TheProgram().next_call - 1});
-      },
-      [&](TraceWriter& line) {
-        line.Named("track", "k", g_trackers.Of(*track));
-        UserDataOfTrackers()[handle][*track] = user_data;
-      });
-}

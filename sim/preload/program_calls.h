@@ -10,8 +10,5 @@ void RememberFunction(const char* name, void* function);
 // Finds the function of libcmap or libqb that a definition of this library hides. Null: none.
 [[nodiscard]] void* FindFunction(const char* name, void* caller);
 
-// Whether this thread is in a traced call of libcmap whose allocations the caller does not own.
-[[nodiscard]] bool IsAllocatingForLibcmap();
-
 }  // namespace preload
 }  // namespace cmapsim

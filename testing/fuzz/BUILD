@@ -44,6 +44,7 @@ cc_interposing_library(
         ":inputs",
         "//sim/host:without_allocation",
         "//sim/preload:own_file",
+        "//sim/runtime/calls:hosted",
         "//sim/stacks",
         "//sim/world/nesting",
     ],

@@ -6,12 +6,12 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/client/cmap_api.h"
+#include "sim/runtime/calls/wrapper.h"
 #include "sim/service/cmap/rules.h"
 #include "testing/fuzz/crash_signals.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
-#include "testing/fuzz/memory/connection_heap.h"
 #include "testing/fuzz/program/guards/shared_mappings.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/resources/own_resources.h"
@@ -158,7 +158,7 @@ void Fuzzer::Run(std::span<const uint8_t> bytes) {
   if (ending != EndingKind::kExit && ending != EndingKind::kCrash) FailUnlessExpected(ending);
   input_.End();
   RestoreDirectory();
-  t_in_libcmap = false;
+  t_running_call = {};
   client_->EndInput(input_);
   if (RunningInput::purpose() != RunPurpose::kInput) return;
   JudgeAfterInput(input_.tested());

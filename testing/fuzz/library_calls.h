@@ -1,10 +1,11 @@
-// Stands between the client and its libraries. It writes the calls of libcmap to the trace, as a
-// world does for a program, and it avoids the defects with which libcmap, libqb or GLib
+// Stands between the client and its libraries. It binds the wrapper of library calls
+// (sim/runtime/calls/wrapper.h), and it avoids the defects with which libcmap, libqb or GLib
 // would crash whatever the client does (docs/reference/fuzzing.md).
 #pragma once
 
 #include <vector>
 
+#include "sim/runtime/calls/handle_record.h"
 #include "testing/fuzz/loaded_file.h"
 
 namespace cmapsim {
@@ -17,13 +18,7 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files);
 void PrepareThreadForLibraries();
 // How often the client has called the wrappers of libcmap in this input.
 [[nodiscard]] int64_t CountLibcmapCalls();
-// What the client has got and not given back, on connections that it has not finalized.
-struct OpenHandles {
-  size_t connections = 0;
-  size_t iterators = 0;
-  size_t trackers = 0;
-};
-[[nodiscard]] OpenHandles CountOpenHandles();
+[[nodiscard]] HandleRecord& HandlesOfInput();
 // Notes a pointer of the client that cmapsim keeps in place of a library, so that it is not lost.
 void AddLeakCheckRoot(const void* pointer);
 [[nodiscard]] Memory LeakCheckRoots();

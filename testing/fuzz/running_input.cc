@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/host/calls/harmless_calls.h"
+#include "sim/runtime/calls/traced_handles.h"
 #include "sim/service/cmap/rules.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
@@ -138,6 +139,8 @@ void RunningInput::Report(std::string_view finding, Stacks stacks, FindingOrigin
   if (origin.kind.empty()) origin.kind = text.substr(0, text.find(':'));
   if (stacks == Stacks::kOfAllThreads)
     text += ThreadStacksText(host_, caller_of_run_, origin.frames);
+  if (const std::string closed = SentenceOnClosedHandle(trace_.text()); !closed.empty())
+    text += "\n" + closed;
   if (origin.frames.count == 0) origin.frames = Frames::OfThisThread();
   const auto [state, header, actions] =
       ParseInput(InputBytes(bytes_), target().format, TheInputUse());

@@ -12,6 +12,7 @@
 
 #include <chrono>
 #include <cmapsim/rapidcheck.hpp>
+#include <csetjmp>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -67,6 +68,63 @@ cmap_handle_t Connect() {
   cmap_handle_t handle = 0;
   CMAPSIM_CHECK(cmap_initialize(&handle) == CS_OK);
   return handle;
+}
+
+sigjmp_buf g_timeout;
+
+TEST(LibraryCalls, HaveFaultsAfterAJumpOutOfACall) {
+  ExpectSameOnBothEngines([] {
+    cmapsim::AllowLeaks();  // libcmap never releases a connection whose dispatch has not returned
+    const cmap_handle_t handle = Connect();
+    std::signal(SIGUSR1, [](int /*signal*/) { siglongjmp(g_timeout, 1); });
+    cmapsim::OnCall(cmap_dispatch).Signal(SIGUSR1);
+    if (sigsetjmp(g_timeout, 1) == 0) cmap_dispatch(handle, CS_DISPATCH_BLOCKING);
+    cmapsim::OnCall(cmap_inc).Fail(CS_ERR_BUSY);
+    CMAPSIM_CHECK(cmap_inc(handle, "test.a") == CS_ERR_BUSY);
+  });
+}
+
+TEST(LibraryCalls, StayPartsOfTheOuterCallAfterAJumpWithinAHandler) {
+  const cmapsim::Result result = cmapsim::Run("unit test", [] {
+    const cmap_handle_t handle = Connect();
+    std::signal(SIGUSR1, [](int /*signal*/) {
+      if (sigsetjmp(g_timeout, 1) == 0) siglongjmp(g_timeout, 1);
+    });
+    cmapsim::OnCall(cmap_get_string).Signal(SIGUSR1);
+    char* name = nullptr;
+    CMAPSIM_CHECK(cmap_get_string(handle, "totem.cluster_name", &name) == CS_OK);
+    std::free(name);
+    cmap_finalize(handle);
+  });
+  EXPECT_TRUE(result.passed) << result.message;
+  EXPECT_FALSE(Has(EventsIn(result.trace), " get handle=")) << result.trace;
+}
+
+TEST(LibraryCalls, TheReportOfALeakNamesTheOpener) {
+  constexpr int kLine = __LINE__ + 3;
+  const Body leaks = [] {
+    cmap_handle_t handle = 0;
+    CMAPSIM_CHECK(cmap_initialize_map(&handle, CMAP_MAP_ICMAP) == CS_OK);
+  };
+  for (const std::string& message : {cmapsim::Run("leak", leaks).message, RunCase(leaks).message}) {
+    EXPECT_TRUE(Has(message, "opened by cmap_initialize_map, called from ")) << message;
+    EXPECT_TRUE(Has(message, "engines_test.cc:" + std::to_string(kLine))) << message;
+  }
+}
+
+TEST(LibraryCalls, OnlyAFailureMentionsAClosedHandle) {
+  const Body finalizes_twice = [] {
+    const cmap_handle_t handle = Connect();
+    cmap_finalize(handle);
+    cmap_finalize(handle);
+  };
+  ExpectSameOnBothEngines(finalizes_twice);
+  const Case failed = RunCase([&] {
+    finalizes_twice();
+    std::abort();
+  });
+  EXPECT_TRUE(Has(failed.message, "used connection h1, which cmap_finalize had already closed"))
+      << failed.message;
 }
 
 void TrackKeys(cmap_handle_t handle, cmap_notify_fn_t notify, void* data = nullptr) {

@@ -21,11 +21,8 @@ cc_binary(
         "*.h",
         "engines/*",
     ]),
-    apart = [
-        "longjmp.cc",
-        "system_log.cc",
-    ],
-    # As in //sim/injection: with -c opt the headers make longjmp a call of __longjmp_chk.
+    apart = ["system_log.cc"],
+    # As in //sim/injection: with -c opt the headers make syslog a call of __syslog_chk.
     copts = ["-U_FORTIFY_SOURCE"],
     linkopts = [
         "-Wl,--exclude-libs=libcrypto.a",  # the program may have an OpenSSL of its own
@@ -60,5 +57,6 @@ cc_binary(
         "//sim/host:without_allocation",
         "//sim/plan/fairness",
         "//sim/preload:preload.lds",
+        "//sim/runtime/calls:hosted",
     ],
 )

@@ -13,7 +13,9 @@
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/runtime/calls/jumps.h"
 #include "sim/world/corosync/setup.h"
+#include "testing/unit/body_leaks.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/engines/world_engine.h"
 #include "testing/unit/generated_faults.h"
@@ -93,6 +95,11 @@ void Body::Run(void (*body)(void* context), void* context) {
         if (g_current != nullptr) g_current->EndProcess(status);
       },
       nullptr);
+  // Assertions of many C frameworks jump back to their runner. The process of a body has a copy of
+  // the runner's frames. There it would go on with the next test.
+  g_before_jump = [](uintptr_t stack) {
+    if (g_current != nullptr && g_current->JumpLeavesBody(stack)) g_current->End("exit longjmp");
+  };
   NoteStepsOfPlan();
   MarkTestThread();
   engine_.caller() = Caller::kClient;
@@ -108,7 +115,11 @@ void Body::Run(void (*body)(void* context), void* context) {
   }
   const bool checks_leaks = !allows_leaks_ && reports_.empty();
   if (checks_leaks) {
-    for (const std::string& leak : engine_.Leaks()) reports_.Add(CMAPSIM_FAILED, "", 0, leak);
+    const std::vector<std::string> leaks = engine_.Leaks();
+    for (const std::string& leak : leaks) {
+      reports_.Add(CMAPSIM_FAILED, "", 0, leak,
+                   &leak == &leaks.back() ? NotesOnOpenConnections(engine_.calls()) : "");
+    }
   }
   ReportUnreachedFaults();
   engine_.NoteReturn();
@@ -118,7 +129,8 @@ void Body::Run(void (*body)(void* context), void* context) {
 // Ends of a body other than a return -------------------------------------------------------------
 
 bool Body::JumpLeavesBody(uintptr_t stack) const {
-  return engine_.IsProcessOfBody() && stack > body_frame_ && stack < stack_end_;
+  return engine_.caller() == Caller::kClient && engine_.IsProcessOfBody() && stack > body_frame_ &&
+         stack < stack_end_;
 }
 
 void Body::End(std::string_view ending) {

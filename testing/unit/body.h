@@ -65,11 +65,6 @@ class Body {
   [[nodiscard]] bool has_reports() const { return !reports_.empty(); }
   [[nodiscard]] bool forked() const { return is_forked_; }
 
-  // Whether a longjmp(3) of client code to this stack pointer leaves the body.
-  [[nodiscard]] bool JumpLeavesBody(uintptr_t stack) const;
-  // Call this if such a longjmp has left the body.
-  [[noreturn]] void EndAfterLongjmp() { End("exit longjmp"); }
-
  private:
   [[noreturn]] void FailForMisuse(const char* function_name, const std::string& problem);
   [[nodiscard]] std::string SendStep(Step step);
@@ -82,6 +77,8 @@ class Body {
   void AwaitService(const char* function_name);
   void NoteStepsOfPlan();
   void ReportUnreachedFaults();
+  // Whether a longjmp(3) to this stack pointer is the client's, and leaves the body.
+  [[nodiscard]] bool JumpLeavesBody(uintptr_t stack) const;
   [[noreturn]] void End(std::string_view ending);
 
   TestEngine& engine_;

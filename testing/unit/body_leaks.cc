@@ -6,19 +6,27 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <span>
 #include <string_view>
 
 #include "sim/core/lists.h"
+#include "sim/core/machine/runfiles.h"
+#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/injection/counted/real_calls.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/plan/fairness/leaks.h"
+#include "sim/runtime/calls/handle_notes.h"
+#include "sim/stacks/stuck_threads.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"
+#include "testing/unit/engines/body_process.h"
 
 namespace cmapsim {
 inline namespace unit {
 namespace {
+
+constexpr size_t kMostNamed = 8;
 
 int64_t CountLeakedThreads(const std::set<int>& own_threads) {
   const Thread& me = RunningThread();
@@ -62,17 +70,31 @@ std::string CreatorOfFile(const std::string& path) {
   return path.starts_with("/dev/shm/sem.") ? "sem_open" : "shm_open or open";
 }
 
-// The function whose call has returned this handle.
-std::string CreatorOfConnection(std::string_view handle, std::string_view trace) {
-  std::map<std::string_view, Op> calls;
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    const auto op = line.mark == '>' ? ParseOp(line.Word(1)) : std::nullopt;
-    if (op && MakesConnection(*op)) calls[line.Word(0)] = *op;
-    if (line.mark == '<' && FieldIn(line.rest, "handle") == handle && calls.contains(line.Word(0)))
-      return FunctionOf(calls[line.Word(0)]);
+// Returns "handle h1 (cmap_initialize)" for each of these names.
+std::vector<std::string> WithOpeners(const std::set<std::string>& connections) {
+  const CallWrapper& calls = TheCallWrapper();
+  std::map<std::string, std::string> openers;
+  for (const auto& [id, opener] : calls.handles().StillOpen(HandleKind::kConnection)) {
+    openers[std::string(WordsFor(id.kind).prefix) + std::to_string(calls.NumberInTrace(id))] =
+        " (" + std::string(opener.function) + ")";
   }
-  return FunctionOf(Op::kInitialize);
+  std::vector<std::string> texts;
+  texts.reserve(connections.size());
+  for (const std::string& name : connections) texts.push_back("handle " + name + openers[name]);
+  return texts;
+}
+
+// The cases of a property that is being shrunk all have the same leak, so the result is kept.
+const std::string& PlaceOfOpener(const std::string& frame) {
+  static auto* const places = new std::map<std::string, std::string>{{"", ""}};
+  const auto [at, is_new] = places->try_emplace(frame);
+  if (!is_new) return at->second;
+  const std::string printer =
+      RootOfFile(PathOfTestHost(), kTestHost) + "/" + std::string(kStackPrinter);
+  const auto output = OutputOf({printer, "--first-of-user", frame}, {"LD_PRELOAD="});
+  // Without a source file, the output begins with "in".
+  const std::string place(Trimmed(output.value_or(""), "\n"));
+  return at->second = place.starts_with("in ") ? place.substr(3) : place;
 }
 
 std::vector<std::string> LeakedShmFiles() {
@@ -89,7 +111,6 @@ std::vector<std::string> LeakedShmFiles() {
 
 // Adds "The test leaked 2 file descriptors: 5 (eventfd), 6 (socket)."
 void AppendLeaks(std::string& text, std::string_view noun, const std::vector<std::string>& names) {
-  constexpr size_t kMostNamed = 8;
   if (names.empty()) return;
   AddListed(text,
             "The test leaked " + Count(names.size(), noun) + ": " + Few(names, kMostNamed) + ".",
@@ -122,12 +143,8 @@ std::string ListOpenResources() {
   std::ranges::sort(mappings);
   std::vector<std::string> files = LeakedShmFiles();
   for (std::string& path : files) path += " (" + CreatorOfFile(path) + ")";
-  std::vector<std::string> handles;
-  handles.reserve(connections.size());
-  for (const std::string& handle : connections)
-    handles.push_back("handle " + handle + " (" + CreatorOfConnection(handle, trace) + ")");
   std::string text;
-  AppendLeaks(text, "connection", handles);
+  AppendLeaks(text, "connection", WithOpeners(connections));
   AppendLeaks(text, "file descriptor", descriptors);
   AppendLeaks(text, "mapping", mappings);
   AppendLeaks(text, "file", files);
@@ -150,6 +167,31 @@ std::vector<std::string> LeaksOfBody(const std::set<int>& own_threads) {
   if (!leaks.empty())
     leaks.back() += "\nIf that is intended, call AllowLeaks(), or cmapsim_allow_leaks() in C.";
   return leaks;
+}
+
+std::string NotesOnOpenConnections(const CallWrapper& calls) {
+  const UntimedCalls unnoticed;
+  const std::string executable = OwnExecutable();
+  std::string text;
+  const HandleNotes notes(
+      executable.c_str(),
+      [](void* all, std::string_view part) { static_cast<std::string*>(all)->append(part); },
+      &text);
+  const std::vector<OpenHandle> open = calls.handles().StillOpen(HandleKind::kConnection);
+  for (const auto& [id, opener] : std::span(open).first(std::min(open.size(), kMostNamed))) {
+    if (const int64_t number = calls.NumberInTrace(id); number > 0)
+      notes.Opened(static_cast<uint64_t>(number), opener);
+  }
+  return text;
+}
+
+std::string SentencesOnOpeners(std::string_view notes) {
+  std::string text;
+  for (const auto& [number, opener] : ReadHandleNotes(notes).open) {
+    text += "\nConnection h" + std::to_string(number) + " is still open. It was opened by " +
+            opener.Text(PlaceOfOpener(opener.frame)) + ".";
+  }
+  return text;
 }
 
 }  // namespace unit

@@ -38,6 +38,7 @@ struct Report {
   std::string file;
   int line = 0;
   std::string message;
+  std::string handle_notes = {};  // sim/runtime/calls/handle_notes.h
 };
 
 // A view of the shared memory, to which a test's body writes and which the test program reads.
@@ -62,7 +63,8 @@ class Reports {
   void MarkChildReturnedFromBody() { head_->copy.store(true, std::memory_order_relaxed); }
   [[nodiscard]] bool has_copy() const { return head_->copy.load(std::memory_order_relaxed); }
   [[nodiscard]] bool empty() const { return head_->size.load(std::memory_order_relaxed) == 0; }
-  void Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
+  void Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message,
+           std::string_view handle_notes = {});
   [[nodiscard]] std::vector<Report> Read() const;
   void Note(cmapsim_topic topic, std::string_view text);
   [[nodiscard]] bool HasNote(cmapsim_topic topic) const { return head_->note_sizes[topic] > 0; }
@@ -83,6 +85,7 @@ class Reports {
     int32_t line;
     uint32_t file_size;
     uint32_t message_size;
+    uint32_t notes_size;
   };
   static constexpr size_t kCapacity = kRecordsSize - sizeof(Head);
   [[nodiscard]] char* begin() const { return reinterpret_cast<char*>(head_ + 1); }

@@ -9,6 +9,7 @@
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/runtime/calls/traced_handles.h"
 #include "testing/unit/trace_excerpt.h"
 
 namespace cmapsim {
@@ -17,7 +18,7 @@ namespace {
 
 constexpr size_t kMostShownErrors = 4096;
 constexpr size_t kMostShownOfSanitizer = 64 << 10;
-constexpr std::string_view kLongjmp = "longjmp";  // body.h
+constexpr std::string_view kLongjmp = "longjmp";  // body.cc
 
 // What an ending means for a body, which should return.
 std::string MeaningOfEnding(const TraceEnding& ending) {
@@ -114,6 +115,8 @@ void TestResult::Fill(BodyEnd end) {
   view_.skipped = skips > 0 ? 1 : 0;
   view_.passed = skips == std::ssize(end_.reports) ? 1 : 0;
   if (view_.passed == 0) {
+    if (const std::string closed = SentenceOnClosedHandle(end_.trace); !closed.empty())
+      end_.reports.back().message += "\n" + closed;
     end_.reports.back().message += "\n" + TraceExcerpt(end_.trace, end_.notes[CMAPSIM_NOTE_STEPS]);
   }
   for (const Report& report : end_.reports) {

@@ -36,6 +36,7 @@
 #include "tools/commands/plan_options.h"
 #include "tools/commands/program/corosync_options.h"
 #include "tools/commands/program/find_program.h"
+#include "tools/commands/program/handle_remarks.h"
 #include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
 #include "tools/commands/program/test_program.h"
@@ -135,7 +136,8 @@ std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& re
   if (run.connections_left > 0) {
     notes.push_back(std::to_string(run.connections_left) +
                     (run.connections_left == 1 ? " connection was" : " connections were") +
-                    " open when the program ended, because it did not call cmap_finalize");
+                    " open when the program ended, because it did not call cmap_finalize" +
+                    OpenersOfConnections(run));
   }
   return notes;
 }
@@ -169,6 +171,9 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
   if (!crash.frames.empty() && run.ending.kind != EndingKind::kCrash)
     Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " crashed:");
   for (const std::string& line : LinesOf(crash)) Inform("cmapsim:   " + line);
+  if (const std::string closed = SentenceOnClosedHandleIn(run);
+      !closed.empty() && StatusOfEnding(run, bounds) != kConforms)
+    Inform("cmapsim: " + closed);
   for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/line.h"
+#include "sim/runtime/calls/traced_handles.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -133,6 +135,33 @@ void HideForeignCode(RunStacks& places) {
   }
 }
 
+int64_t ConnectionsLeftBy(const ProgramOutcome& run) {
+  return NumberIn(SummaryIn(run.trace, "left"), "connections").value_or(0);
+}
+
+// Names the calls that have opened the connections of a leak, or that have used a closed handle.
+void AddHandlesToDetail(ProgramCause& cause, ProgramRunner& runner) {
+  constexpr size_t kMostLocated = 4;  // each takes a run
+  const auto located = [&](const CallOrigin& call) {
+    const auto place = runner.Locate(cause.plan, {call.line}).line;
+    return std::string(call.function) + (IsInOwnCode(place) ? " in " + PlaceOf(place->stack) : "");
+  };
+  const TracedHandles handles = HandlesIn(cause.run.trace);
+  if (cause.finding.kind == FindingKind::kLeftOpen &&
+      ConnectionsLeftBy(cause.run) > ConnectionsLeftBy(cause.baseline)) {
+    const std::vector<OpenHandle> open = handles.record.StillOpen(HandleKind::kConnection);
+    std::vector<std::string> openers;
+    for (const OpenHandle& one : std::span(open).first(std::min(open.size(), kMostLocated))) {
+      if (const std::string opener = located(one.opener); AddIfNew(opener, openers))
+        cause.detail += "; " + NameInTrace(one.id) + " was opened by " + opener;
+    }
+  }
+  if (const auto& use = handles.first_refused; use && cause.finding.kind != FindingKind::kMisuses) {
+    cause.detail += "; " + NameInTrace(use->handle.id) +
+                    " was already closed when the program called " + located(use->call);
+  }
+}
+
 }  // namespace
 
 void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
@@ -148,6 +177,7 @@ void LocateInSource(ProgramCause& cause, ProgramRunner& runner) {
     const auto earlier = runner.Locate(cause.plan, {cause.finding.earlier_line}).line;
     if (IsInOwnCode(earlier)) cause.detail += ", in " + PlaceOf(earlier->stack);
   }
+  AddHandlesToDetail(cause, runner);
   const std::string& output = cause.finding.shown;
   if (!output.empty() && IsListed(output, SplitLines(cause.run.output + "\n" + cause.run.errors)))
     cause.places.output = runner.Locate(cause.plan, {.line = line, .output = output}).output;

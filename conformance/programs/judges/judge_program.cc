@@ -19,6 +19,7 @@
 #include "conformance/programs/trials/trials.h"
 #include "sim/core/lists.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/runtime/calls/traced_handles.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -199,30 +200,15 @@ class OutcomeJudge {
 
   // Finds the first call with a finalized handle.
   static MaybeFinding FinalizedHandleUsedIn(std::string_view trace) {
-    std::map<std::string_view, int64_t> finalized;  // handles, with the line of their finalize
-    std::map<std::string_view, std::pair<std::string_view, int64_t>> open;  // pending finalizes
-    for (int64_t number = 1; !trace.empty(); ++number) {
-      const TraceLine line = TakeLine(trace);
-      if (line.mark != '>' && line.mark != '<') continue;
-      const std::string_view handle = FieldIn(line.rest, "handle");
-      if (line.mark == '>' && !handle.empty()) {
-        if (finalized.contains(handle)) {
-          const std::string function = "cmap_" + std::string(line.Word(1));
-          return ProgramFinding{.kind = FindingKind::kMisuses,
-                                .detail = "the program calls " + function +
-                                          " with a handle that was already finalized",
-                                .place = function,
-                                .line = number,
-                                .earlier_line = finalized[handle]};
-        }
-        if (line.Word(1) == "finalize") open[line.Word(0)] = {handle, number};
-      } else if (line.mark == '<' && line.Word(1) == "CS_OK") {
-        finalized.erase(handle);
-        const auto call = open.find(line.Word(0));
-        if (call != open.end()) finalized.insert(call->second);
-      }
-    }
-    return {};
+    const std::optional<UseOfClosedHandle> use = HandlesIn(trace).first_of_connection;
+    if (!use) return {};
+    const std::string function(use->call.function);
+    return ProgramFinding{
+        .kind = FindingKind::kMisuses,
+        .detail = "the program calls " + function + " with a handle that was already finalized",
+        .place = function,
+        .line = use->call.line,
+        .earlier_line = use->handle.closer.line};
   }
 
   MaybeFinding JudgeHandles() const {

@@ -17,7 +17,7 @@ namespace {
 #define CALLS(name, ...) #name " "
 #define SAME_AS CALLS
 #define BY_HAND CALLS
-#define TRACED(name, ...) "cmap_" #name " "
+#define WRAPPED CALLS
 constexpr std::string_view kOfVirtualHost =
 #include "sim/host/calls/interposed.inc"
 #include "sim/injection/composed/composed.inc"
@@ -26,8 +26,8 @@ constexpr std::string_view kCounted =
 #include "sim/injection/composed/composed.inc"
 #include "sim/injection/counted/counted.inc"
     ;
-constexpr std::string_view kOfLibcmap = "cmap_track_add qb_ipcc_sendv "
-#include "sim/injection/cmap_calls.inc"
+constexpr std::string_view kOfLibcmap = "qb_ipcc_sendv "
+#include "sim/runtime/calls/functions.inc"
     ;
 
 // These are in no table. tools/tests/all/interposers_test.sh compares them with what the files
@@ -39,8 +39,8 @@ constexpr std::string_view kOfProgram =
     "fputs_unlocked putchar putc fputc fwrite fwrite_unlocked perror ";
 constexpr std::string_view kOfFuzzer = "__cxa_atexit on_exit ";
 constexpr std::string_view kOfDriver = "fileno fileno_unlocked ";
-constexpr std::string_view kOfTests =
-    "longjmp _longjmp siglongjmp __longjmp_chk dlsym syslog __syslog_chk __vsyslog_chk ";
+constexpr std::string_view kOfJumps = "longjmp _longjmp siglongjmp __longjmp_chk ";
+constexpr std::string_view kOfTests = "dlsym syslog __syslog_chk __vsyslog_chk ";
 constexpr std::string_view kOfShim =
     "qb_loop_create qb_ipcs_create qb_ipcs_response_send qb_ipcs_event_send qb_ipcs_event_sendv "
     "qb_rb_chunk_commit sem_post setsockopt memset mkdtemp ";
@@ -49,18 +49,18 @@ constexpr std::string_view kOfAllocator = "malloc calloc realloc free memalign m
 
 struct Interposer {
   std::string_view place;
-  std::array<std::string_view, 4> names;
+  std::array<std::string_view, 5> names;
   std::string_view without = {};
 };
 constexpr Interposer kInterposers[] = {
     {kSimulatedWorker, {kOfVirtualHost, "memcpy "}},
-    {kFuzzHost, {kOfVirtualHost, kOfFuzzer}, kOfAllocator},
+    {kFuzzHost, {kOfVirtualHost, kOfJumps, kOfFuzzer}, kOfAllocator},
     {kLiveWorker, {kCounted}},
     {kServiceShim, {kOfShim}},
     {kGuestWorker, {kCounted, kOfProcess}},
     {kDriverHost, {kCounted, kOfProcess, kOfDriver}},
-    {kProgramHost, {kCounted, kOfProcess, kOfLibcmap, kOfProgram}},
-    {kTestHost, {kCounted, kOfProcess, kOfLibcmap, kOfTests}},
+    {kProgramHost, {kCounted, kOfProcess, kOfLibcmap, kOfJumps, kOfProgram}},
+    {kTestHost, {kCounted, kOfProcess, kOfLibcmap, kOfJumps, kOfTests}},
 };
 
 }  // namespace

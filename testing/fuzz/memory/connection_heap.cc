@@ -3,6 +3,9 @@
 #include <sys/mman.h>
 
 #include <cstring>
+#include <utility>
+
+#include "sim/runtime/calls/wrapper.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -25,7 +28,7 @@ ConnectionHeap& ConnectionHeap::Get() {
 }
 
 void* ConnectionHeap::Allocate(size_t size) {
-  if (!t_in_libcmap || size > kLargeBlock) return nullptr;
+  if (t_running_call.function == nullptr || size > kLargeBlock) return nullptr;
   if (size > kLargeBlock / 2)
     return large_count_ == kLargeBlocks ? nullptr
                                         : small_ + kSmallBytes + large_count_++ * kLargeBlock;

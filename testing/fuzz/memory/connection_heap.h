@@ -1,32 +1,16 @@
 // What libqb allocates inside the calls of libcmap. The client never gets such a block, so it needs
 // no sanitizer, in whose heap it would cost a third of an input.
 //
-//   const LibcmapScope inside(true);
 //   void* block = ConnectionHeap::Get().Allocate(size);   // null: take the usual heap
 //   ConnectionHeap::Get().Clear();                        // no single block is ever freed
 #pragma once
 
 #include <optional>
-#include <utility>
 
 #include "testing/fuzz/memory/snapshot.h"
 
 namespace cmapsim {
 inline namespace fuzz {
-
-// Whether libcmap runs on this thread, and not one of its callbacks.
-[[gnu::tls_model("initial-exec")]] inline thread_local constinit bool t_in_libcmap = false;
-
-class LibcmapScope {
- public:
-  explicit LibcmapScope(bool is_inside) : before_(std::exchange(t_in_libcmap, is_inside)) {}
-  ~LibcmapScope() { t_in_libcmap = before_; }
-  LibcmapScope(const LibcmapScope&) = delete;
-  LibcmapScope& operator=(const LibcmapScope&) = delete;
-
- private:
-  const bool before_;
-};
 
 class ConnectionHeap {
  public:

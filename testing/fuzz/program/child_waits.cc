@@ -26,7 +26,7 @@ bool HasUnreadEvent(VirtualHost& host) {
 }
 
 bool MayGetEvents() {
-  return CountOpenHandles().trackers > 0 ||
+  return !HandlesOfInput().StillOpen(HandleKind::kTracker).empty() ||
          !std::ranges::all_of(ServiceConnections(), &ServiceConnection::is_finalized);
 }
 

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "sim/runtime/calls/wrapper.h"
 #include "testing/fuzz/memory/connection_heap.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/profiles.h"
@@ -127,7 +128,7 @@ void FreshProcess::Restore() {
 
 void FreshProcess::RestoreThread() {
   static thread_local Snapshot* saved = nullptr;
-  t_in_libcmap = false;
+  t_running_call = {};
   if (saved != nullptr) return saved->Restore();
   saved = new Snapshot;
   for (const LoadedFile& file : LoadedFile::All()) {

@@ -8,7 +8,6 @@
 
 #include "sim/host/calls/host_call.h"
 #include "testing/fuzz/library_calls.h"
-#include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
@@ -204,8 +203,8 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     }
     connection.service = ServiceOf(function);
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
-    // The handle is inverted, because libcmap may have one with the same number.
-    RecordOpened(HandleKind::kConnection, ~connection.handle, 0, g_caller_of_service);
+    HandlesOfInput().Open({ClientLibrary::kOfOtherService, connection.handle},
+                          {function, g_caller_of_service});
     for (const auto& [field, callback] : callbacks) RecordCallbackRegistered(field, callback);
     connection.state = std::move(state);
     connection.context = context;
@@ -242,13 +241,14 @@ cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatc
 // This does not wake a thread that waits in a dispatch. Only libcpg tells the service, which then
 // sends no more events.
 cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
-  return WithConnection(function, handle, [](ServiceConnection& connection) {
+  return WithConnection(function, handle, [function](ServiceConnection& connection) {
     const bool is_request = connection.service == "cpg";
     const cs_error_t result = is_request && !connection.IsAlive() ? CS_ERR_LIBRARY : CS_OK;
     connection.is_finalized = true;
     if (connection.on_finalize != nullptr && connection.IsAlive())
       connection.on_finalize(connection);
-    RecordClosed(HandleKind::kConnection, ~connection.handle, 0);
+    HandlesOfInput().Close({ClientLibrary::kOfOtherService, connection.handle}, {function},
+                           /*has_succeeded=*/true);
     CloseIfUnused(connection);
     return result;
   });

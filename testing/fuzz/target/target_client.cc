@@ -7,7 +7,6 @@
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/memory/library_memory.h"
-#include "testing/fuzz/openers.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/target/settling.h"
 
@@ -89,11 +88,18 @@ void TargetClient::CheckForLeftoverResources(RunningInput& input) {
   const std::string open =
       ListOpenDescriptors(host.descriptors(), earlier_trace_, input.trace().text());
   if (open.empty()) return;
-  input.Fail("leak: `run` returned without closing " + open +
-                 (HasOpenMainContext() ? ". Each GMainContext has an eventfd, and GLib never frees "
-                                         "the default context; create and free your own context"
-                                       : ""),
-             Stacks::kNone, {.frames = MostFrequentOpener(HandleKind::kConnection)});
+  std::string finding = "leak: `run` returned without closing " + open;
+  Frames origin;
+  if (const auto leaked = HandlesOfInput().MostFrequentlyOpened(HandleKind::kConnection)) {
+    finding += ". The connection was opened by " + std::string(leaked->opener.function);
+    origin.Add(leaked->opener.instruction());
+  }
+  if (HasOpenMainContext()) {
+    finding +=
+        ". Each GMainContext has an eventfd, and GLib never frees the default context; create and "
+        "free your own context";
+  }
+  input.Fail(finding, Stacks::kNone, {.frames = origin});
 }
 
 }  // namespace

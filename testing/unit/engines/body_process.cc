@@ -10,6 +10,7 @@
 #include <cstdlib>
 
 #include "sim/core/error_or.h"
+#include "testing/unit/body_leaks.h"
 #include "testing/unit/refusal.h"
 
 namespace cmapsim {
@@ -45,6 +46,7 @@ SharedReports::~SharedReports() { munmap(memory(), kReportsSize); }
 
 void SharedReports::CopyTo(BodyEnd& end) const {
   end.reports = Read();
+  for (Report& report : end.reports) report.message += SentencesOnOpeners(report.handle_notes);
   end.notes = ReadNotes();
   end.has_copy = has_copy();
 }

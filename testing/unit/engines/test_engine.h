@@ -13,6 +13,7 @@
 #include "sim/core/time.h"
 #include "sim/injection/caller.h"
 #include "sim/plan/plan.h"
+#include "sim/runtime/calls/wrapper.h"
 
 namespace cmapsim {
 inline namespace unit {
@@ -30,6 +31,8 @@ class TestEngine {
   [[nodiscard]] virtual Caller& caller() = 0;
   // Whether the thread is in a call of libcmap whose allocations the caller does not own.
   [[nodiscard]] virtual bool IsAllocatingForLibcmap() = 0;
+  // It has the handles of the body.
+  [[nodiscard]] virtual const CallWrapper& calls() = 0;
   // False in a process that the body has forked.
   [[nodiscard]] virtual bool IsProcessOfBody() = 0;
   [[nodiscard]] virtual bool HasRealCorosync() = 0;

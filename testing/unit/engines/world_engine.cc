@@ -13,8 +13,8 @@
 #include "sim/injection/counted/world_client.h"
 #include "sim/preload/guest/guest_client.h"
 #include "sim/preload/guest/service_requests.h"
-#include "sim/preload/program_calls.h"
 #include "sim/preload/world_program.h"
+#include "sim/runtime/calls/wrapper.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"
 #include "testing/unit/body_leaks.h"
@@ -67,7 +67,8 @@ class WorldEngine final : public TestEngine {
   ~WorldEngine() override { g_world_client = nullptr; }
 
   Caller& caller() override { return t_client; }
-  bool IsAllocatingForLibcmap() override { return preload::IsAllocatingForLibcmap(); }
+  bool IsAllocatingForLibcmap() override { return IsLibraryAllocatingForItself(); }
+  const CallWrapper& calls() override { return TheCallWrapper(); }
   bool IsProcessOfBody() override { return IsMainProcessOfProgram(); }
   bool HasRealCorosync() override { return HasCorosync(); }
   bool HasConnected() override { return g_world_client->program.is_client; }
@@ -124,6 +125,7 @@ std::unique_ptr<TestEngine> MakeWorldEngine(bool is_forked) {
   CountCalls();
   SetClient(Caller::kHarness);
   if (!is_forked) {
+    TheCallWrapper().Reset();
     void (*const trap)(int) = [](int signal) {
       if (signal == kCloseSignal) TrapIntoDebugger();
       Real().raise(signal);

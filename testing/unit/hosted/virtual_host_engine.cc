@@ -115,7 +115,8 @@ class VirtualHostEngine final : public HostEngine {
   void CheckRead(int fd) override { RequireExactCall({SYS_read, {fd}}); }
 
   Caller& caller() override { return t_client; }
-  bool IsAllocatingForLibcmap() override { return IsLibcmapAllocatingForItself(); }
+  bool IsAllocatingForLibcmap() override { return IsLibraryAllocatingForItself(); }
+  const CallWrapper& calls() override { return CallsOfCase(); }
   bool IsProcessOfBody() override { return true; }
   bool HasRealCorosync() override { return false; }
   bool HasConnected() override { return host_.injector().count(LibcCall::connect) > 0; }
@@ -166,7 +167,7 @@ void VirtualHostEngine::Run(const std::function<void()>& client) {
   g_on_internal_error = &ExitWithInternalError;
   OnWatchedCallOfClient(&RequireExactCall);
   AllowDescriptor(STDIN_FILENO);  // libqb closes it if it cannot make its socket
-  BeginLibcmapCalls(trace_, 0);
+  CallsOfCase().BeginRun(trace_);
   host_.Run(plan_, keys_, TraceLevel::kHost, [&] {
     InheritSignals();
     InheritRandomState();
@@ -208,7 +209,7 @@ ErrorOr<bool> VirtualHostEngine::BeginPlan(const Plan& plan) {
   SetWallClock();
   host_.waits().BeginRun(plan_);
   host_.service().BeginRun(plan_, keys_);
-  BeginLibcmapCalls(trace_, std::ssize(plan_.steps));
+  CallsOfCase().SkipNumbers(std::ssize(plan_.steps));
   for (const Step& step : plan_.steps) host_.OtherStep(step);
   return true;
 }

@@ -6,12 +6,10 @@
 
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/memory/connection_heap.h"
-#include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/sanitizer.h"
-#include "testing/fuzz/services/connections.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -96,11 +94,10 @@ bool LeakProbe::NeedsAnotherRound(VirtualHost& host) {
   if (!std::has_single_bit(done)) return true;
   const ProgramHeap::Lost lost =
       grows_[kBlocks] ? FindLostBlocks(host, stack_end_) : ProgramHeap::Lost();
-  const OpenHandles open = CountOpenHandles();
-  const size_t connections =
-      open.connections +
-      std::ranges::count(ServiceConnections(), false, &ServiceConnection::is_finalized);
-  const std::array<size_t, kKinds> now = {connections, open.iterators, open.trackers, lost.count};
+  const auto open = [](HandleKind kind) { return HandlesOfInput().StillOpen(kind).size(); };
+  const std::array<size_t, kKinds> now = {open(HandleKind::kConnection),
+                                          open(HandleKind::kIterator), open(HandleKind::kTracker),
+                                          lost.count};
   for (size_t kind = 0; kind < kKinds; ++kind) {
     grows_[kind] = grows_[kind] && now[kind] > last_[kind];
   }
@@ -116,16 +113,22 @@ std::string LeakProbe::Finding() const {
   const auto kind = static_cast<size_t>(std::ranges::find(grows_, true) - grows_.begin());
   if (kind == kKinds) return {};
   if (kind == kBlocks) __asan_describe_address(newest_block_);
+  const std::optional<OpenHandle> leaked = LeakedHandle();
   return "leak: the number of " + std::string(kNames[kind]) + " grew from " +
          std::to_string(first_[kind]) + " to " + std::to_string(last_[kind]) +
-         " while cmapsim repeated the input's steps " + std::to_string(kRoundsOfLeak) + " times";
+         " while cmapsim repeated the input's steps " + std::to_string(kRoundsOfLeak) + " times" +
+         (leaked ? "; they were opened by " + std::string(leaked->opener.function) : "");
+}
+
+std::optional<OpenHandle> LeakProbe::LeakedHandle() const {
+  if (grows_[kConnections]) return HandlesOfInput().MostFrequentlyOpened(HandleKind::kConnection);
+  if (grows_[kIterators]) return HandlesOfInput().MostFrequentlyOpened(HandleKind::kIterator);
+  if (grows_[kTrackers]) return HandlesOfInput().MostFrequentlyOpened(HandleKind::kTracker);
+  return std::nullopt;
 }
 
 Frames LeakProbe::Origin() const {
-  const auto kind = std::ranges::find(grows_, true) - grows_.begin();
-  if (kind == kConnections) return MostFrequentOpener(HandleKind::kConnection);
-  if (kind == kIterators) return MostFrequentOpener(HandleKind::kIterator);
-  if (kind == kTrackers) return MostFrequentOpener(HandleKind::kTracker);
+  if (const auto leaked = LeakedHandle()) return Frames().Add(leaked->opener.instruction());
   Frames frames;
   int thread = 0;
   frames.count = __asan_get_alloc_stack(newest_block_, frames.instructions.data(),

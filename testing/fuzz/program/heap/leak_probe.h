@@ -7,10 +7,12 @@
 #pragma once
 
 #include <array>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/host/machine/virtual_host.h"
+#include "sim/runtime/calls/handle_record.h"
 #include "testing/fuzz/inputs/key_changes.h"
 #include "testing/fuzz/stacks/frames.h"
 
@@ -30,6 +32,8 @@ class LeakProbe {
 
  private:
   enum Kind : uint8_t { kConnections, kIterators, kTrackers, kBlocks, kKinds };
+
+  [[nodiscard]] std::optional<OpenHandle> LeakedHandle() const;
 
   std::vector<Step> round_;
   char* const stack_end_;

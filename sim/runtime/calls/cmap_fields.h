@@ -1,28 +1,19 @@
-// Formats the arguments and outputs of a program's calls of libcmap for the trace (cmap_calls.inc).
+// Formats the arguments and outputs of a program's calls of libcmap for the trace (functions.inc).
 // The functions named ...Text return the trace's text of a key or a value, which may be null.
 #pragma once
 
 #include <corosync/cmap.h>
 
+#include <cstdint>
 #include <cstring>
 #include <string>
-#include <string_view>
 
 #include "sim/core/value.h"
-#include "sim/plan/client/cmap_api.h"
-#include "sim/plan/client/trace_writer.h"
-#include "sim/plan/operations.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/runtime/calls/wrapper.h"
 
 namespace cmapsim {
-inline namespace injection {
-
-// The operation of a row of cmap_calls.inc.
-consteval Op OpNamed(std::string_view name) {
-  size_t index = 0;
-  while (kOperations.at(index).name != name) ++index;
-  return static_cast<Op>(index);
-}
+inline namespace runtime {
 
 inline std::string KeyText(const char* key) {
   if (key == nullptr) return std::string(kTraceNull);
@@ -52,16 +43,8 @@ inline std::string NotifiedText(const cmap_notify_value& value) {
   return unset ? "unset" : ValueText(value.data, value.len, value.type);
 }
 
-// The client's arguments of cmap_track_add, and the number of that call. It lasts for the whole
-// run, because a notification may still be in flight when the tracker is deleted.
-struct Tracked {
-  cmap_notify_fn_t notify;
-  void* user_data;
-  int64_t call;
-};
-
 // Adds the arguments of a tracker's callback to the line.
-inline void AddNotification(TraceWriter& line, int32_t event, const char* key,
+inline void AddNotification(CallLine& line, int32_t event, const char* key,
                             const cmap_notify_value& new_value,
                             const cmap_notify_value& old_value) {
   line.Field("event", event == CMAP_TRACK_ADD      ? "ADD"
@@ -73,17 +56,17 @@ inline void AddNotification(TraceWriter& line, int32_t event, const char* key,
 }
 
 // Adds to the line those outputs of cmap_get that the program has asked for.
-inline void AddOutputsOfGet(TraceWriter& line, const void* value, const size_t* size,
+inline void AddOutputsOfGet(CallLine& line, const void* value, const size_t* size,
                             const cmap_value_types_t* type) {
   if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
   if (value == nullptr || size == nullptr || type == nullptr) return;
   line.Field("value", ValueText(value, *size, *type));
 }
 // Adds to the line those outputs of cmap_iter_next that the program has asked for.
-inline void AddOutputsOfIterNext(TraceWriter& line, const char* key, const size_t* size) {
+inline void AddOutputsOfIterNext(CallLine& line, const char* key, const size_t* size) {
   line.Field("key", KeyText(key));
   if (size != nullptr) line.Field("len", static_cast<int64_t>(*size));
 }
 
-}  // namespace injection
+}  // namespace runtime
 }  // namespace cmapsim

@@ -1,0 +1,104 @@
+#include "sim/runtime/calls/wrapper.h"
+
+#include <cerrno>
+#include <cstddef>
+
+namespace cmapsim {
+inline namespace runtime {
+
+CallLine::CallLine(CallWrapper& wrapper, char mark, std::optional<int64_t> call)
+    : wrapper_(wrapper), text_(call ? wrapper.BeginLine(mark) : nullptr) {
+  if (text_ != nullptr) text_->Int(*call);
+}
+
+CallLine::~CallLine() {
+  if (text_ != nullptr) wrapper_.EndLine(*text_);
+}
+
+CallLine& CallLine::Word(std::string_view word) {
+  text_->Word(word);
+  return *this;
+}
+
+CallLine& CallLine::Field(std::string_view name, std::string_view value) {
+  text_->Field(name, value);
+  return *this;
+}
+
+CallLine& CallLine::Field(std::string_view name, int64_t number) {
+  text_->Field(name, number);
+  return *this;
+}
+
+CallLine& CallLine::Handle(HandleKind kind, uint64_t value, ClientLibrary library) {
+  auto& numbers = wrapper_.numbers_[static_cast<size_t>(kind)];
+  const auto [at, is_new] = numbers.try_emplace({library, value});
+  if (is_new) at->second = wrapper_.NumberHandle(kind, static_cast<int64_t>(numbers.size()));
+  text_->Named(WordsFor(kind).field, WordsFor(kind).prefix, at->second);
+  return *this;
+}
+
+void CallWrapper::Begin(LibraryCall& call) {
+  call.outer = t_running_call;
+  call.is_of_client = InClient() && !(gets_inner_calls_ && call.outer.function != nullptr);
+  if (call.is_of_client) call.number = NumberCall(call);
+}
+
+void CallWrapper::EnterLibrary(LibraryCall& call) {
+  if (call.number)
+    call.injected = static_cast<cs_error_t>(BeginFaults(call.function.op, call.arguments.key));
+  if (call.is_of_client || call.outer.function == nullptr)
+    t_running_call = {&call.function, call.frame, call.arguments.opened};
+}
+
+void CallWrapper::RecordHandles(const LibraryCall& call, cs_error_t result) {
+  const WrappedFunction& function = call.function;
+  if (function.effect == HandleEffect::kUses || call.IsPartOfConnecting()) return;
+  const HarnessScope harness;
+  const int error = errno;
+  HandleId id = call.used();
+  if (function.effect == HandleEffect::kCloses) {
+    if (result != CS_ERR_BAD_HANDLE) handles_.Close(id, call.origin(), result == CS_OK);
+  } else if (result == CS_OK) {
+    id.kind = function.kind;
+    (function.Connects() ? id.connection : id.object) = *call.arguments.opened;
+    handles_.Open(id, call.origin(), call.arguments.user_data);
+  } else if (function.Connects() && call.injected == 0 && call.arguments.opened != nullptr) {
+    handles_.FailToOpen({id.library, *call.arguments.opened});
+  }
+  errno = error;
+}
+
+void CallWrapper::End(const LibraryCall& call) {
+  if (call.number) EndFaults();
+}
+
+void CallWrapper::BeforeJump(uintptr_t stack) {
+  if (t_running_call.function == nullptr || stack < t_running_call.frame) return;
+  const WrappedFunction& function = *std::exchange(t_running_call, {}).function;
+  if (InClient()) TheCallWrapper().OnJumpOutOf(function);
+}
+
+ClientCallback& CallWrapper::AddCallback(const LibraryCall& call, std::string_view role,
+                                         void* function) {
+  const HarnessScope harness;
+  ClientCallback& callback =
+      callbacks_.emplace_front(function, call.arguments.user_data, call.number);
+  OnCallbackAdded(role, callback);
+  return callback;
+}
+
+int64_t CallWrapper::NumberInTrace(const HandleId& connection) const {
+  const auto& numbers = numbers_[static_cast<size_t>(HandleKind::kConnection)];
+  const auto at = numbers.find({connection.library, connection.connection});
+  return at == numbers.end() ? 0 : at->second;
+}
+
+void CallWrapper::Reset() {
+  handles_ = {};
+  numbers_ = {};
+  callbacks_.clear();
+}
+
+}  // namespace runtime
+}  // namespace cmapsim
