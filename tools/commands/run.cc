@@ -171,9 +171,9 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
   if (!crash.frames.empty() && run.ending.kind != EndingKind::kCrash)
     Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " crashed:");
   for (const std::string& line : LinesOf(crash)) Inform("cmapsim:   " + line);
-  if (const std::string closed = SentenceOnClosedHandleIn(run);
-      !closed.empty() && StatusOfEnding(run, bounds) != kConforms)
-    Inform("cmapsim: " + closed);
+  const std::string closed =
+      StatusOfEnding(run, bounds) == kConforms ? "" : SentenceOnClosedHandleIn(run);
+  if (!closed.empty()) Inform("cmapsim: " + closed);
   for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
   }

@@ -9,6 +9,7 @@
 #include "sim/runtime/calls/traced_handles.h"
 
 namespace cmapsim {
+inline namespace runtime {
 namespace {
 
 using Texts = std::vector<std::string>;
@@ -128,4 +129,5 @@ TEST(HandleNotes, AreReadBack) {
 }
 
 }  // namespace
+}  // namespace runtime
 }  // namespace cmapsim
