@@ -13,6 +13,7 @@
 #include "sim/core/process/process.h"
 #include "sim/core/sizes.h"
 #include "sim/world/memory/memory_limit.h"
+#include "testing/unit/body_leaks.h"
 #include "testing/unit/refusal.h"
 
 namespace cmapsim {
@@ -48,6 +49,7 @@ SharedReports::~SharedReports() { munmap(memory(), kReportsSize); }
 
 void SharedReports::CopyTo(BodyEnd& end) const {
   end.reports = Read();
+  for (Report& report : end.reports) report.message += SentencesOnOpeners(report.handle_notes);
   end.notes = ReadNotes();
   end.has_copy = has_copy();
 }

@@ -85,7 +85,8 @@ class VirtualHostEngine final : public HostEngine {
   void CheckRead(int fd) override { RequireExactCall(host_, {SYS_read, {fd}}); }
 
   Caller& caller() override { return t_client; }
-  bool IsAllocatingForLibcmap() override { return IsLibcmapAllocatingForItself(); }
+  bool IsAllocatingForLibcmap() override { return IsLibraryAllocatingForItself(); }
+  const CallWrapper& calls() override { return CallsOfCase(); }
   bool IsProcessOfBody() override { return true; }
   bool HasRealCorosync() override { return false; }
   bool HasConnected() override { return host_.injector().count(LibcCall::connect) > 0; }
@@ -137,7 +138,7 @@ void VirtualHostEngine::Run(const std::function<void()>& client) {
     ExitForWorld("system call interception, which requires Linux 5.11");
   g_on_internal_error = &ExitWithInternalError;
   AllowDescriptor(STDIN_FILENO);  // libqb closes it if it cannot make its socket
-  BeginLibcmapCalls(trace_, 0);
+  CallsOfCase().BeginRun(trace_);
   host_.Run(plan_, keys_, TraceLevel::kHost, [&] {
     InheritSignals();
     InheritRandomState();
@@ -179,7 +180,7 @@ ErrorOr<bool> VirtualHostEngine::BeginPlan(const Plan& plan) {
   SetWallClock();
   host_.waits().BeginRun(plan_);
   host_.service().BeginRun(plan_, keys_);
-  BeginLibcmapCalls(trace_, std::ssize(plan_.steps));
+  CallsOfCase().SkipNumbers(std::ssize(plan_.steps));
   for (const Step& step : plan_.steps) host_.OtherStep(step);
   return true;
 }
