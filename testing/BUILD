@@ -183,6 +183,21 @@ cc_test(
     ],
 )
 
+cc_test(
+    name = "library_defects_test",
+    size = "small",
+    srcs = ["tests/library_defects_test.cc"],
+    linkopts = ["-rdynamic"],
+    linkstatic = 1,
+    tags = NO_SANITIZER,
+    deps = [
+        ":testing",
+        "@system//:cmap",
+        "@system//:gtest_main",
+        "@system//:qb",
+    ],
+)
+
 sh_test(
     name = "property_in_worlds_test",
     size = "small",
@@ -211,6 +226,7 @@ cc_binary(
     name = "real_corosync_tests",
     testonly = 1,
     srcs = ["tests/real_corosync_test.cc"],
+    linkopts = ["-lcpg"],
     deps = [
         ":testing",
         "@system//:cmap",

@@ -1,7 +1,8 @@
 // Prints the stacks of a stuck program for a unit test or a fuzzer: see sim/stacks/stuck_threads.h.
 //
 // `stack_printer --first-of-user "0x1234 /path/of/module"...` prints only the first of these frames
-// that is in the user's code, for the SUMMARY line of a fuzzer.
+// that is in the user's code, for the SUMMARY line of a fuzzer. With `--frames` it prints a line
+// for each of them, for a test that has crashed.
 
 #include <algorithm>
 #include <cstdio>
@@ -38,6 +39,15 @@ std::string FirstFrameOfUser(const std::vector<std::string>& addresses) {
   return own->source + ":" + std::to_string(own->line) + " in " + own->function;
 }
 
+std::vector<std::string> LinesOfFrames(const std::vector<std::string>& addresses) {
+  CallStack stack = StackOf(addresses);
+  // Leave out the innermost frames of the C library, such as those of abort(3).
+  const auto first = std::ranges::find_if_not(
+      stack.frames, [](const CallFrame& one) { return IsSystemLibrary(BaseNameOf(one.module)); });
+  if (first != stack.frames.end()) stack.frames.erase(stack.frames.begin(), first);
+  return LinesOf(stack);
+}
+
 }  // namespace
 }  // namespace debug
 }  // namespace cmapsim
@@ -47,6 +57,9 @@ int main(int argc, char** argv) {
     std::puts(cmapsim::FirstFrameOfUser({argv + 2, argv + argc}).c_str());
     return 0;
   }
-  for (const std::string& line : cmapsim::LinesOf(cmapsim::StuckThreadsIn({argv + 1, argv + argc})))
-    std::puts(line.c_str());
+  const bool has_frames = argc > 1 && argv[1] == std::string_view("--frames");
+  const std::vector<std::string> lines =
+      has_frames ? cmapsim::LinesOfFrames({argv + 2, argv + argc})
+                 : cmapsim::LinesOf(cmapsim::StuckThreadsIn({argv + 1, argv + argc}));
+  for (const std::string& line : lines) std::puts(line.c_str());
 }

@@ -134,6 +134,8 @@ InjectedFaults Injector::Take(LibcCall call, Nanos now_ns,
       continue;
     }
     if (!IsDue(i, Occurred(fault))) continue;
+    if (fault.kind == FaultKind::kHostErrno && withholds_ != nullptr && withholds_(i, fault))
+      continue;
     if (fault.kind != FaultKind::kHostSignal || !ignores || !ignores(fault.number))
       due_.push_back(i);
   }

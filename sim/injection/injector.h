@@ -83,6 +83,10 @@ class Injector {
   void SetCounts(std::span<const int64_t> counts);
   // Called at each injection, on the stack of the call that it hits. It must not allocate.
   void OnInjection(void (*hook)()) { on_injection_ = hook; }
+  // The filter is asked about each errno that is due, on the stack of its call. If it returns true,
+  // that call does not get the fault. `index` is the fault's position in the plan.
+  using Filter = bool (*)(size_t index, const Fault& fault);
+  void WithholdIf(Filter withholds) { withholds_ = withholds; }
 
   // Counts one call. Returns true if Take must be asked what hits it.
   [[nodiscard]] bool Count(LibcCall call) {
@@ -145,6 +149,7 @@ class Injector {
 
   TraceWriter& trace_;
   void (*on_injection_)() = nullptr;
+  Filter withholds_ = nullptr;
   const Plan* plan_ = nullptr;
   ProgramName process_ = {};
   int64_t calls_ = 0;

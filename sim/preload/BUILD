@@ -23,16 +23,11 @@ cc_component(
         "program_multicasts.cc",
         "program_symbols.cc",
     ],
-    deps = ["//sim/injection/counted:definitions"],
+    deps = [
+        "//sim/injection/counted:definitions",
+        "//sim/runtime/defects",
+    ],
     alwayslink = 1,
-)
-
-# The one part of it that fuzzers need.
-cc_library(
-    name = "own_file",
-    srcs = ["facts/own_file.cc"],
-    hdrs = ["facts/own_file.h"],
-    deps = ["//sim/injection/counted"],
 )
 
 # For a process that starts a world, and whose copy then becomes its program.

@@ -3,6 +3,8 @@
 #include <sys/auxv.h>
 
 #include <algorithm>
+#include <array>
+#include <bitset>
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
@@ -20,6 +22,7 @@
 #include "sim/preload/facts/leak_check.h"
 #include "sim/preload/facts/places.h"
 #include "sim/preload/program_end.h"
+#include "sim/runtime/defects/library_defects.h"
 #include "sim/world/kernel/shared/memory.h"
 #include "sim/world/kernel/shared/record.h"
 #include "sim/world/kernel/shared/script_points.h"
@@ -51,6 +54,30 @@ void OnInjection() {
   OfferStop(StopReason::kFault);
 }
 
+void NoteDefect(const LibraryDefect& defect) {
+  static constinit std::bitset<64> noted;
+  const auto row = static_cast<size_t>(defect.id);
+  if (noted[row]) return;
+  noted[row] = true;
+  // This may run in a signal handler, so it allocates nothing.
+  std::array<char, 24> line;
+  const int size =
+      std::snprintf(line.data(), line.size(), "defect %d\n", static_cast<int>(defect.id));
+  Note({line.data(), static_cast<size_t>(size)});
+}
+
+// A program gets the fault all the same, so that a run shows what the library does.
+bool NoteDefectTriggeredBy(size_t /*index*/, const Fault& fault) {
+  const UntimedCalls unnoticed;
+  if (const LibraryDefect* const defect = CrashTriggeredBy(fault)) NoteDefect(*defect);
+  return false;
+}
+
+void NoteIfLibrarySpins() {
+  const LibraryDefect& defect = RowOf(DefectId::kWakeUpSpins);
+  if (g_world_client->last_send_was_refused && defect.IsOnStack()) NoteDefect(defect);
+}
+
 void RecordBlocksAndEdges() {
   if (!IsMainProcessOfProgram()) return;
   ProgramState& state = TheProgram();
@@ -65,6 +92,7 @@ void FlushAtExit(int signal, siginfo_t* /*information*/, void* context) {
     if (g_world_client->program.is_client) NoteInjectionsOfService();
     if (TheScheduler().running == TheEnd().detail) {
       NoteStack("ended ");
+      NoteIfLibrarySpins();
     } else if (g_world_client->program.is_client) {
       NoteStack("waited ");
     }
@@ -166,6 +194,7 @@ void CountCalls() {
   client.of_program.ShareLibcmapCounts(TheProgram().libcmap_calls);
   for (Injector* const injector : {&client.of_first, &client.of_program}) {
     injector->OnInjection(&OnInjection);
+    injector->WithholdIf(&NoteDefectTriggeredBy);
   }
   if (IsMainProcessOfProgram()) {
     client.program.has_first = true;

@@ -1,4 +1,5 @@
-# This directory describes the threads of a program that is stuck, for worlds and for fuzzers.
+# This directory describes the stacks of a program that is stuck or has crashed, for worlds, tests
+# and fuzzers.
 
 load("//tools/bazel:component.bzl", "cc_component")
 

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <map>
+#include <utility>
 
 #include "sim/core/lists.h"
 #include "sim/core/machine/memory_file.h"
@@ -23,6 +24,12 @@ void AddWords(const StuckThread& thread, int memory, std::vector<std::string>& w
                         std::to_string(thread.stack_end);
   for (const greg_t value : thread.registers) numbers += " " + std::to_string(value);
   words.insert(words.end(), {thread.title, thread.program, thread.kernel, thread.preload, numbers});
+}
+
+std::string PrintFrames(const std::string& printer, const char* option,
+                        std::vector<std::string> frames) {
+  frames.insert(frames.begin(), {printer, option});
+  return OutputOf(std::move(frames), {"LD_PRELOAD="}).value_or("");
 }
 
 }  // namespace
@@ -74,6 +81,22 @@ std::vector<std::string> LinesFromStackPrinter(const std::string& printer,
   lines.push_back("cannot get stack traces: " + printer + ": " +
                   (child ? "no output" : child.error()));
   return lines;
+}
+
+std::vector<std::string> DescribeFrames(const std::string& printer,
+                                        std::vector<std::string> frames) {
+  if (frames.empty()) return {};
+  std::vector<std::string> lines = SplitLines(PrintFrames(printer, "--frames", frames));
+  if (!lines.empty()) return lines;
+  for (std::string_view frame : frames) {
+    const std::string_view offset = TakeTo(frame, " ");
+    lines.push_back(std::string("in ").append(BaseNameOf(frame)).append("+").append(offset));
+  }
+  return lines;
+}
+
+std::string DescribeFirstFrameOfUser(const std::string& printer, std::vector<std::string> frames) {
+  return std::string(Trimmed(PrintFrames(printer, "--first-of-user", std::move(frames)), "\n"));
 }
 
 std::vector<StuckThread> StuckThreadsIn(std::span<char* const> arguments) {

@@ -50,6 +50,14 @@ struct StuckThread {
 // and the last one says so.
 [[nodiscard]] std::vector<std::string> LinesFromStackPrinter(const std::string& printer,
                                                              std::span<const StuckThread> threads);
+// These two take frames of the form "0x1234 /path/of/module", the innermost first.
+// Returns lines such as "in Read at sampler.c:39 (sampler+0x24ab)". If `printer` cannot run, they
+// have only the files and offsets.
+[[nodiscard]] std::vector<std::string> DescribeFrames(const std::string& printer,
+                                                      std::vector<std::string> frames);
+// Returns "/src/nodes.c:17 in main". Empty if no frame is the user's, or `printer` cannot run.
+[[nodiscard]] std::string DescribeFirstFrameOfUser(const std::string& printer,
+                                                   std::vector<std::string> frames);
 // In the stack printer: the threads that LinesFromStackPrinter has passed.
 [[nodiscard]] std::vector<StuckThread> StuckThreadsIn(std::span<char* const> arguments);
 

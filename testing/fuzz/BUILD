@@ -18,6 +18,7 @@ cc_library(
     hdrs = glob(["**/*.h"]),
     deps = [
         "//sim/plan/fairness",
+        "//sim/runtime/elf",
         "//sim/service/cmap",
         "//testing/include:headers",
         "@system//:corosync_headers",
@@ -43,7 +44,8 @@ cc_interposing_library(
     deps = [
         ":inputs",
         "//sim/host:without_allocation",
-        "//sim/preload:own_file",
+        "//sim/runtime/defects",
+        "//sim/runtime/report",
         "//sim/stacks",
         "//sim/world/nesting",
     ],

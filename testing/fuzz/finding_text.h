@@ -6,7 +6,6 @@
 
 #include "sim/host/files/descriptors.h"
 #include "sim/plan/fairness/leaks.h"
-#include "sim/plan/plan.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
@@ -14,11 +13,6 @@ inline namespace fuzz {
 
 // The finding for a run that has ended like this. `given` is the detail of the trace's last line.
 [[nodiscard]] std::string EndingText(EndingKind ending, std::string_view given);
-
-// The finding, the end of the trace, and the plan between the lines `---` and `...`.
-[[nodiscard]] std::string FindingText(std::string_view finding, std::string_view trace,
-                                      const Plan& plan,
-                                      const std::vector<std::string>& beyond_plan);
 
 // Lists what the client has left open: "connection h1, descriptor 65 (eventfd)". What libcmap
 // or libqb leak themselves is left out. `earlier` has read the lines before `trace`.

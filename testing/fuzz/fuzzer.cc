@@ -6,12 +6,14 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/real_calls.h"
 #include "sim/plan/client/cmap_api.h"
+#include "sim/runtime/defects/library_defects.h"
 #include "sim/service/cmap/rules.h"
 #include "testing/fuzz/crash_signals.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/memory/connection_heap.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/program/guards/shared_mappings.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/resources/own_resources.h"
@@ -57,6 +59,10 @@ Fuzzer::Fuzzer(std::unique_ptr<Client> client)
       host_(trace_, &shared_, ClientCode::kFuzzTarget, Hooks()),
       input_(host_, trace_, shared_) {
   host_.injector().OnInjection([] { current_->input_.NoteInjection(); });
+  host_.injector().WithholdIf([](size_t /*index*/, const Fault& fault) {
+    const HarnessScope harness;
+    return CrashTriggeredBy(fault) != nullptr;
+  });
   MakeFileMappingsPrivate();
   FindClockInterceptor();
   WatchCrashSignals();

@@ -12,6 +12,7 @@
 #include "sim/injection/cmap_lines.h"
 #include "sim/injection/definitions.h"
 #include "sim/plan/client/cmap_api.h"
+#include "sim/runtime/defects/workarounds.h"
 #include "testing/fuzz/memory/connection_heap.h"
 #include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/learning.h"
@@ -37,8 +38,6 @@ class HandleNames {
 };
 
 constinit CmapApi g_libcmap;
-decltype(&cmap_get) g_get = nullptr;  // libcmap's own
-void* (*g_qb_loop_create)() = nullptr;
 constinit int64_t g_first_call = 0;
 constinit int64_t g_next_call = 0;
 HandleNames g_handles;
@@ -231,71 +230,9 @@ Functions TracedFunctions() {
 }
 // NOLINTEND(bugprone-macro-parentheses)
 
-// What libcmap does wrong -------------------------------------------------------------------------
-
-// With a buffer of 0 bytes, libcmap copies a value of any size. A client that asks for the length
-// first gets there if an empty value changes in between.
-cs_error_t GetValueRefusingEmptyBuffer(cmap_handle_t handle, const char* key, void* value,
-                                       size_t* size, cmap_value_types_t* type) {
-  if (value == nullptr || size == nullptr || *size > 0)
-    return g_get(handle, key, value, size, type);
-  size_t needed = 0;
-  const cs_error_t result = g_get(handle, key, nullptr, &needed, type);
-  return result == CS_OK && needed > 0 ? CS_ERR_INVALID_PARAM : result;
-}
-
-}  // namespace
-
-// Replaces cmap_get_string, which returns a string without a NUL if the key gets another type
-// between its two requests. Like the original, this one leaves a pointer to freed memory in `out`
-// after an error: a client can avoid using it, and sweeps blame one that does not.
-//
-// It is exported, so that the stack of a sanitizer names it after the installation has stripped
-// this library.
-extern "C" cs_error_t cmapsim_cmap_get_string(cmap_handle_t handle, const char* key, char** out) {
-  size_t size = 0;
-  cmap_value_types_t type = {};
-  const auto get = [&](void* text) {
-    const cs_error_t result = g_get(handle, key, text, &size, &type);
-    return result == CS_OK && type != CMAP_VALUETYPE_STRING ? CS_ERR_INVALID_PARAM : result;
-  };
-  if (const cs_error_t result = get(nullptr); result != CS_OK) return result;
-  *out = static_cast<char*>(std::malloc(size));
-  const cs_error_t result = *out == nullptr ? CS_ERR_NO_MEMORY : get(*out);
-  if (result != CS_OK) std::free(*out);
-  return result;
-}
-
-namespace {
-
-// What libqb and GLib do wrong --------------------------------------------------------------------
-
-template <typename Call>
-auto CallWithFaultsSuspended(Call call) {
-  if (!InClient()) return call();
-  RunningInput::Current()->SuspendFaults(+1);
-  const auto result = call();
-  RunningInput::Current()->SuspendFaults(-1);
-  return result;
-}
-
-// qb_loop_create does not check its calls, and libqb crashes then or later if one of them fails.
-void* CreateLoop() { return CallWithFaultsSuspended(g_qb_loop_create); }
-
-// GLib aborts if it gets no descriptor with which to wake a loop.
 int OpenWakeup(unsigned count, int flags) {
-  if (!InClient()) return eventfd(count, flags);
-  return g_wakeups.emplace_back(CallWithFaultsSuspended([=] { return eventfd(count, flags); }));
-}
-
-// libqb's tables of handles are not safe if threads switch at its spin locks, so these locks do
-// nothing. Only one thread runs at a time, and without a switch here the tables need no lock.
-int SkipSpinLock(pthread_spinlock_t* /*lock*/) { return 0; }
-
-// If it cannot make its socket, libqb shuts down and closes descriptor 0 in its place.
-int CloseForLibqb(int fd) { return fd == STDIN_FILENO && InClient() ? 0 : close(fd); }
-int ShutDownForLibqb(int fd, int how) {
-  return fd == STDIN_FILENO && InClient() ? 0 : shutdown(fd, how);
+  const int fd = eventfd(count, flags);
+  return InClient() ? g_wakeups.emplace_back(fd) : fd;
 }
 
 // Outside of `run`, libqb would connect to the machine's own corosync.
@@ -315,17 +252,12 @@ void WrapLibraryCalls(const std::vector<LoadedFile>& files) {
   for (const LoadedFile& file : files) {
     if (file.IsNamed("libcmap.so")) {
       static_cast<void>(ResolveCmapApi(HandleOf(file), g_libcmap));
-      g_get = std::exchange(g_libcmap.cmap_get, &GetValueRefusingEmptyBuffer);
-      g_libcmap.cmap_get_string = &cmapsim_cmap_get_string;
+      ReplaceUnsafeGetters(g_libcmap);
       wrapped.merge(TracedFunctions());
     } else if (file.IsNamed("libqb.so")) {
-      g_qb_loop_create = reinterpret_cast<void* (*)()>(dlsym(HandleOf(file), "qb_loop_create"));
-      wrapped["qb_loop_create"] = Address(&CreateLoop);
-      file.Rebind({{"pthread_spin_lock", Address(&SkipSpinLock)},
-                   {"pthread_spin_unlock", Address(&SkipSpinLock)},
-                   {"close", Address(&CloseForLibqb)},
-                   {"shutdown", Address(&ShutDownForLibqb)},
-                   {"connect", Address(&ConnectForLibqb)}});
+      SkipSpinLocks(file);
+      ProtectStandardInput(file, &InClient);
+      file.Rebind({{"connect", Address(&ConnectForLibqb)}});
     } else if (file.IsNamed("libglib-2.0.so")) {
       g_glib = HandleOf(file);
       file.Rebind({{"eventfd", Address(&OpenWakeup)}});

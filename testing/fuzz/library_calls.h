@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace fuzz {

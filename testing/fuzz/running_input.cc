@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "sim/host/calls/harmless_calls.h"
+#include "sim/runtime/report/failure_report.h"
 #include "sim/service/cmap/rules.h"
-#include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/search/input_use.h"
 #include "testing/fuzz/search/search_summary.h"
@@ -148,7 +148,8 @@ void RunningInput::Report(std::string_view finding, Stacks stacks, FindingOrigin
        .input_with_header = TheInputUse().is_replay
                                 ? ""
                                 : FormatHeader(header).append(actions.begin(), actions.end())});
-  std::fputs(FindingText(text, trace_.text(), PlanSoFar(), beyond_plan_).c_str(), stderr);
+  text += "\n" + FailureReport(trace_.text(), PlanSoFar(), beyond_plan_);
+  std::fputs(("\ncmapsim: " + text + "\n").c_str(), stderr);
   host_.pretended().Print(stderr);
 }
 

@@ -17,9 +17,9 @@
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/host/files/descriptors.h"
+#include "sim/runtime/elf/loaded_file.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/inputs/input_header.h"
-#include "testing/fuzz/loaded_file.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/search/evidence.h"
 #include "testing/fuzz/search/stored_inputs.h"
@@ -136,7 +136,7 @@ void CaptureOutputOfEngine() {
   if (!triage.finding || !TheEngine().is_libfuzzer || triage.capture >= 0) return;
   triage.capture = memfd_create("cmapsim-report", MFD_CLOEXEC);
   if (triage.capture < 0) return;
-  LoadedFile::All().front().Rebind({{"_Exit", Address(&EndReportAndExit)}});
+  LoadedFile::Program().Rebind({{"_Exit", Address(&EndReportAndExit)}});
   for (const int fd : DescriptorsOfStandardError()) {
     const int copy = fcntl(fd, F_DUPFD_CLOEXEC, Descriptors::kFirst);
     if (copy >= 0 && dup2(triage.capture, fd) == fd) triage.captured.emplace_back(fd, copy);

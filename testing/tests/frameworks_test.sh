@@ -24,6 +24,12 @@ test_case 'a plain main'
 compile plain || exit 1
 says 1 plain "$(at plain 'value ==')"': expected: value == *(const uint32_t *)expected' '= finished'
 
+test_case 'the stack of a crash names a header, also if its function is inlined'
+for level in -O0 -O2; do
+  compile crash_in_header -g $level || exit 1
+  says 1 crash_in_header 'in first_of at crash_in_header.h:1 ' "in crashes at $(at crash_in_header 'first_of(')"
+done
+
 test_case 'GoogleTest'
 g++ -std=c++14 -Itesting/include testing/tests/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'

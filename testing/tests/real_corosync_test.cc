@@ -1,5 +1,6 @@
 // What a body can do beside the real corosync. real_corosync_test.sh runs it.
 #include <corosync/cmap.h>
+#include <corosync/cpg.h>
 
 #include <cmapsim/gtest.hpp>
 #include <cstdint>
@@ -14,6 +15,22 @@ cmap_handle_t Connect() {
   cmap_handle_t handle = 0;
   EXPECT_EQ(cmap_initialize(&handle), CS_OK);
   return handle;
+}
+
+// libqb would spin when the socket is full.
+CMAPSIM_TEST(Real, LetsAClientMulticastDuringAPause) {
+  cpg_handle_t handle = 0;
+  cpg_callbacks_t callbacks = {};
+  const cpg_name group = {1, "g"};
+  ASSERT_EQ(cpg_initialize(&handle, &callbacks), CS_OK);
+  ASSERT_EQ(cpg_join(handle, &group), CS_OK);
+  cmapsim::Stop();
+  cmapsim::After(1s, [] { cmapsim::Continue(); });
+  char byte = 0;
+  const iovec message = {&byte, 1};
+  while (cmapsim::Now() < 1s)
+    ASSERT_EQ(cpg_mcast_joined(handle, CPG_TYPE_AGREED, &message, 1), CS_OK);
+  cpg_finalize(handle);
 }
 
 CMAPSIM_TEST(Real, HasKeysFaultsAndQuorum) {

@@ -8,6 +8,7 @@
 #include <cmapsim/gtest.hpp>
 #include <cstdint>
 #include <cstdio>
+#include <cstdlib>
 #include <functional>
 #include <initializer_list>
 #include <string>
@@ -48,6 +49,29 @@ TEST(Report, ListsEarlyFaultsChangesAndErrors) {
       });
   EXPECT_GT(message.find("totem.version"), message.find("The end of the trace:"));
   EXPECT_LT(message.size(), 4000);
+}
+
+TEST(Report, HasThePlanOfATestThatHasCrashed) {
+  const std::string message = ExpectReport(
+      {"The plan, for", "service.reply.error", "nth: 3", "libcmap.call.error", "nth: 2", "op: set",
+       "after: 1", "key: test.a", "\n...\n"},
+      [] {
+        cmap_handle_t handle = 0;
+        uint32_t value = 0;
+        uint8_t small = 0;
+        cmap_initialize(&handle);
+        cmap_get_uint32(handle, "totem.version", &value);
+        cmap_get_uint8(handle, "test.a", &small);
+        cmapsim::Inject("service.reply.error, error: CS_ERR_BUSY");
+        cmapsim::Inject("libcmap.call.error, function: cmap_get_uint8, error: CS_ERR_BUSY");
+        cmapsim::Inject("host.pipe.errno, errno: EMFILE");
+        cmap_get_uint32(handle, "totem.version", &value);
+        cmap_get_uint8(handle, "test.a", &small);
+        cmapsim::Advance(std::chrono::seconds(1));
+        cmapsim::Set("test.a", uint32_t{20});
+        std::abort();
+      });
+  EXPECT_EQ(message.find("host.pipe.errno"), std::string::npos) << "it was never injected";
 }
 
 TEST(Report, NamesTheKeyOfAPlansStep) {

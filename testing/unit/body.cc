@@ -13,12 +13,13 @@
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/runtime/defects/library_defects.h"
+#include "sim/runtime/report/plan_record.h"
 #include "sim/world/corosync/setup.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/engines/world_engine.h"
 #include "testing/unit/generated_faults.h"
 #include "testing/unit/sanitizers.h"
-#include "testing/unit/trace_excerpt.h"
 
 extern "C" void* __libc_stack_end;
 
@@ -93,7 +94,10 @@ void Body::Run(void (*body)(void* context), void* context) {
         if (g_current != nullptr) g_current->EndProcess(status);
       },
       nullptr);
-  NoteStepsOfPlan();
+  if (!plan_.text.empty()) reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(plan_.plan));
+  engine_.WithholdFaultsIf([](size_t index, const Fault& fault) {
+    return g_current != nullptr && g_current->WithholdsFault(index, fault);
+  });
   MarkTestThread();
   engine_.caller() = Caller::kClient;
   try {
@@ -166,7 +170,7 @@ void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::strin
 std::string Body::SendStep(Step step) {
   used_ = true;
   step.id = static_cast<int32_t>(plan_.plan.steps.size()) + steps_++;
-  reports_.Note(CMAPSIM_NOTE_STEPS, ArgumentsOfStep(step));
+  reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(step, Now()));
   return engine_.RequestStep(step);
 }
 
@@ -295,6 +299,20 @@ void Body::Inject(const char* function, Fault added, bool at_once) {
   }
   if (const auto done = engine_.AddFault(added, at_once); !done)
     FailForMisuse(function, done.error());
+  reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(added));
+}
+
+bool Body::WithholdsFault(size_t index, const Fault& fault) {
+  const EngineScope harness;
+  const UntimedCalls unnoticed;
+  const LibraryDefect* const defect = CrashTriggeredBy(fault);
+  if (defect == nullptr) return false;
+  if (withheld_faults_.insert(index).second && !allows_unreached_faults_ &&
+      !reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) {
+    std::fprintf(stderr, "cmapsim: note: the fault %s was not injected in %s: %s\n",
+                 FaultName(fault).c_str(), defect->function.data(), defect->text.data());
+  }
+  return true;
 }
 
 void Body::ReportUnreachedFaults() {
@@ -307,7 +325,7 @@ void Body::ReportUnreachedFaults() {
   // A test that has failed or was skipped may have returned early.
   const bool is_complete = reports_.empty();
   for (const size_t i : NeverInjected(engine_.Trace(), faults.size())) {
-    if (i < generated || faults[i].optional) continue;
+    if (i < generated || faults[i].optional || withheld_faults_.contains(i)) continue;
     const std::string text = "fault " + FaultName(faults[i]) + TargetOf(faults[i]) +
                              " was never injected: either the test did not reach the fault point, "
                              "or the fault would have had no effect";
@@ -352,12 +370,7 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
     End("finished");
   }
   plan_ = {std::string(text), *std::move(plan)};
-  NoteStepsOfPlan();
-}
-
-void Body::NoteStepsOfPlan() {
-  for (const Step& step : plan_.plan.steps)
-    reports_.Note(CMAPSIM_NOTE_STEPS, ArgumentsOfStep(step));
+  reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(plan_.plan));
 }
 
 const char* Body::TraceText() {

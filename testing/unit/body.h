@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -80,7 +81,8 @@ class Body {
   [[nodiscard]] std::string Read(const std::string& key);
   // Returns when the service is not stopped.
   void AwaitService(const char* function_name);
-  void NoteStepsOfPlan();
+  // Whether the fault would crash a library in the present call, whatever the client does.
+  [[nodiscard]] bool WithholdsFault(size_t index, const Fault& fault);
   void ReportUnreachedFaults();
   [[noreturn]] void End(std::string_view ending);
 
@@ -91,6 +93,7 @@ class Body {
   int32_t steps_ = 0;         // the steps that the body has added to those of the plan
   std::string answer_;        // of Get
   std::string trace_answer_;  // of TraceText
+  std::set<size_t> withheld_faults_;
   uintptr_t body_frame_ = 0;
   uintptr_t stack_end_ = 0;  // the test program's frames lie between these two
   bool allows_leaks_ = false;

@@ -1,7 +1,5 @@
 #include "testing/unit/coverage.h"
 
-#include <dlfcn.h>
-#include <link.h>
 #include <pthread.h>
 #include <sys/auxv.h>
 #include <sys/mman.h>
@@ -16,7 +14,7 @@
 #include <vector>
 
 #include "sim/injection/counted/world_client.h"
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 #include "testing/unit/refusal.h"
 
 namespace cmapsim {
@@ -29,8 +27,8 @@ struct CounterArray {
 };
 
 struct ProgramCoverage {
-  uint64_t loads = 0;  // how often the dynamic linker had loaded or unloaded a file
-  std::vector<const link_map*> files;
+  uint64_t loads = 0;  // LoadedFile::CountLoads at the last search
+  std::vector<LoadedFile> files;
   std::vector<CounterArray> arrays;
   std::span<char> shared;  // has a copy of each array, in their order
 };
@@ -40,23 +38,12 @@ ProgramCoverage& TheCoverage() {
   return *coverage;
 }
 
-uint64_t CountLoads() {
-  uint64_t loads = 0;
-  dl_iterate_phdr(
-      [](dl_phdr_info* info, size_t /*size*/, void* out) {
-        *static_cast<uint64_t*>(out) = info->dlpi_adds + info->dlpi_subs;
-        return 1;
-      },
-      &loads);
-  return loads;
-}
-
-bool IsOfSystem(const link_map& loaded) {
-  const std::string_view path = loaded.l_name;
+bool IsOfSystem(const LoadedFile& loaded) {
+  const std::string_view path = loaded.path();
   return path.starts_with("/lib") || path.starts_with("/usr/lib");
 }
 
-void NoteIfGcovIsStripped(const link_map& loaded, const preload::OwnFile& file) {
+void NoteIfGcovIsStripped(const LoadedFile& loaded, const FileSymbols& file) {
   if (IsOfSystem(loaded) || !file.Section(".symtab").empty()) return;
   const std::span<char> texts = file.Section(".rodata");
   constexpr std::string_view kOfRuntime = "GCOV_PREFIX_STRIP";
@@ -64,15 +51,15 @@ void NoteIfGcovIsStripped(const link_map& loaded, const preload::OwnFile& file) 
   std::fprintf(stderr,
                "cmapsim: note: %s is stripped, so gcov will not record its coverage in tests; link "
                "it without -s\n",
-               *loaded.l_name == '\0' ? program_invocation_name : loaded.l_name);
+               *loaded.path() == '\0' ? program_invocation_name : loaded.path());
 }
 
 // Each instrumented file has a private copy of its runtime, and the functions that reset and write
 // the counters are not always linked. So the counters are found by the names that compilers use.
-void AddCountersOf(const link_map& loaded, std::vector<CounterArray>& arrays) {
-  const preload::OwnFile file(&loaded);
+void AddCountersOf(const LoadedFile& loaded, std::vector<CounterArray>& arrays) {
+  const FileSymbols file(loaded);
   const size_t before = arrays.size();
-  const auto add = [&](bool has_bits, const char* section, const preload::OwnFile::Filter& filter) {
+  const auto add = [&](bool has_bits, const char* section, const FileSymbols::Filter& filter) {
     for (const std::span<char> array : file.Variables(filter)) arrays.push_back({array, has_bits});
     if (const auto array = file.Section(section); !array.empty())
       arrays.push_back({array, has_bits});
@@ -90,15 +77,13 @@ size_t SharedSizeOf(const CounterArray& array) {
 
 void FindCounters(ProgramCoverage& coverage) {
   if (!coverage.shared.empty()) munmap(coverage.shared.data(), coverage.shared.size());
-  coverage = {.loads = CountLoads(), .files = {}, .arrays = {}, .shared = {}};
-  Dl_info own = {};
-  dladdr(reinterpret_cast<const void*>(&FindCounters), &own);
-  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next)
-    coverage.files.push_back(file);
+  coverage = {
+      .loads = LoadedFile::CountLoads(), .files = LoadedFile::All(), .arrays = {}, .shared = {}};
   const auto search = [&](bool of_system) {
-    for (const link_map* const file : coverage.files) {
-      if (file->l_name == own.dli_fname || file->l_addr == getauxval(AT_SYSINFO_EHDR)) continue;
-      if (IsOfSystem(*file) == of_system) AddCountersOf(*file, coverage.arrays);
+    for (const LoadedFile& file : coverage.files) {
+      if (file.Contains(Address(&FindCounters)) || file.base() == getauxval(AT_SYSINFO_EHDR))
+        continue;
+      if (IsOfSystem(file) == of_system) AddCountersOf(file, coverage.arrays);
     }
   };
   search(/*of_system=*/false);
@@ -145,7 +130,7 @@ void ShareCoverage() {
 
 void PrepareCoverage() {
   ProgramCoverage& coverage = TheCoverage();
-  if (coverage.loads != CountLoads()) FindCounters(coverage);
+  if (coverage.loads != LoadedFile::CountLoads()) FindCounters(coverage);
   std::ranges::fill(coverage.shared, 0);
 }
 
@@ -164,9 +149,10 @@ void CollectCoverage() {
 
 void WriteCoverageOfNewLibraries() {
   const UntimedCalls unnoticed;
-  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
-    if (std::ranges::count(TheCoverage().files, file) > 0) continue;
-    const auto writers = preload::OwnFile(file).Functions([](std::string_view name) {
+  if (TheCoverage().loads == LoadedFile::CountLoads()) return;
+  for (const LoadedFile& file : LoadedFile::All()) {
+    if (std::ranges::count(TheCoverage().files, file.headers(), &LoadedFile::headers) > 0) continue;
+    const auto writers = FileSymbols(file).Functions([](std::string_view name) {
       return name == "__gcov_exit" || name == "llvm_writeout_files" ||
              name == "__llvm_profile_write_file";
     });

@@ -17,6 +17,7 @@
 #include "sim/injection/counted/real_calls.h"
 #include "sim/world/corosync/setup.h"
 #include "testing/unit/body.h"
+#include "testing/unit/engines/avoided_defects.h"
 #include "testing/unit/engines/hosted_body.h"
 #include "testing/unit/engines/property_case.h"
 #include "testing/unit/engines/test_engine.h"
@@ -68,6 +69,7 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
   if (Body::Current() != nullptr) {
     Body::Current()->Fail("", 0, "cmapsim_run: tests cannot be nested");
   }
+  AvoidLibraryDefects();
   BodyEnd end = kRun(body, context);
   WriteTraceIfAsked(name, end.trace);
   Result().Fill(std::move(end));

@@ -1,7 +1,5 @@
 #include "testing/unit/lasting_mocks.h"
 
-#include <dlfcn.h>
-
 #include <cstdio>
 #include <map>
 #include <memory>
@@ -10,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 #include "testing/unit/body.h"
 #include "testing/unit/engines/test_engine.h"
 
@@ -53,10 +51,7 @@ void ForEachFunction(const auto& visit) {
 
 void FindMocks(bool (*verify)(void* mock)) {
   if (std::exchange(g_verify, verify) != nullptr) return;
-  Dl_info info = {};
-  void* loaded = nullptr;
-  dladdr1(reinterpret_cast<void*>(verify), &info, &loaded, RTLD_DL_LINKMAP);
-  const preload::OwnFile file(static_cast<const link_map*>(loaded));
+  const FileSymbols file(LoadedFile::Containing(Address(verify)).value_or(LoadedFile::Program()));
   const auto mocks = file.Variable("_ZN7testing12_GLOBAL__N_122g_mock_object_registryE");
   if (mocks.size() == sizeof(Mocks) &&
       !file.Variable("_ZN7testing19FLAGS_gmock_verboseB5cxx11").empty()) {

@@ -9,7 +9,8 @@
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
-#include "testing/unit/trace_excerpt.h"
+#include "sim/runtime/report/failure_report.h"
+#include "sim/runtime/report/plan_record.h"
 
 namespace cmapsim {
 inline namespace unit {
@@ -94,7 +95,7 @@ void TestResult::AddEnding() {
       has_finished || (ending->kind == EndingKind::kExit && !SanitizerReportsIn(errors).empty());
   message += is_by_sanitizer ? "A sanitizer reported an error."
                              : MeaningOfEnding(*ending) + ": " + std::string(ending->words);
-  for (const std::string& place : end_.places) message += "\n  in " + place;
+  for (const std::string& place : end_.places) message += "\n  " + place;
   for (const std::string& line : end_.stuck_threads) message += "\n  " + line;
   end_.reports.push_back({CMAPSIM_FAILED, "", 0, std::move(message)});
 }
@@ -114,7 +115,8 @@ void TestResult::Fill(BodyEnd end) {
   view_.skipped = skips > 0 ? 1 : 0;
   view_.passed = skips == std::ssize(end_.reports) ? 1 : 0;
   if (view_.passed == 0) {
-    end_.reports.back().message += "\n" + TraceExcerpt(end_.trace, end_.notes[CMAPSIM_NOTE_STEPS]);
+    const auto [plan, beyond_plan] = PlanOfRecord(end_.notes[CMAPSIM_NOTE_STEPS], end_.trace);
+    end_.reports.back().message += "\n" + FailureReport(end_.trace, plan, beyond_plan);
   }
   for (const Report& report : end_.reports) {
     failures_.push_back({report.kind, report.file.c_str(), report.line, report.message.c_str()});

@@ -21,6 +21,7 @@
 #include "sim/plan/plan.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/runtime/defects/library_defects.h"
 #include "sim/world/environment.h"
 #include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/isolation/isolation.h"
@@ -96,6 +97,20 @@ class RunWatch final : public CrashKeeper<CallStack> {
 CallStack StackOfCrash(const RunResult& run, const CallStack& seen) {
   if (run.crash == 0 && run.ending.kind != EndingKind::kCrash) return {};
   return seen.frames.empty() ? StackOf(run.frames) : seen;
+}
+
+// Returns the known defect of a library that has ended the run, or null.
+const LibraryDefect* DefectBehindEnding(const RunResult& run, const CallStack& crash) {
+  ProgramOutcome outcome;
+  ReadNotes(run.notes, /*end_ns=*/-1, outcome);
+  const auto place = std::ranges::find_if_not(crash.frames, &IsRuntimeFrame);
+  for (const DefectId id : outcome.library_defects) {
+    const LibraryDefect& defect = RowOf(id);
+    const bool crashes_there =
+        place != crash.frames.end() && BaseNameOf(place->module).starts_with(defect.library);
+    if (defect.effect == DefectEffect::kSpin || crashes_there) return &defect;
+  }
+  return nullptr;
 }
 
 ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
@@ -194,6 +209,10 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
                     "`optional: true`");
   }
   const bool has_finding = status == kFinding && !options.pass_status;
+  if (const LibraryDefect* const defect = has_finding ? DefectBehindEnding(run, crash) : nullptr) {
+    return FailWith("the program cannot be judged, because a library has a known defect: " +
+                    std::string(defect->text));
+  }
   if (options.strict && !notes.empty() && !has_finding) {
     return FailWith("--strict: exiting with status 2 because of the notes above");
   }

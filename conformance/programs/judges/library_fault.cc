@@ -17,30 +17,25 @@
 #include "conformance/sweep/points.h"
 #include "sim/plan/fairness/leaks.h"
 #include "sim/plan/trace/line.h"
+#include "sim/runtime/defects/library_defects.h"
 
 namespace cmapsim {
 inline namespace programs {
 namespace {
 
-enum class Suffering : uint8_t {
-  kCutOff,  // the program gets nothing from the service any more
-  kLeak,
-  kFalseReply,
-};
-
 // Maps the names of findings in sweeps of libcmap (docs/guides/sweep.md) to their effect on a
 // program.
 struct KindOfSweeps {
   const char* name;
-  Suffering suffering;
+  DefectEffect effect;
 };
 constexpr std::array kKindsOfSweeps = {
-    KindOfSweeps{"stays broken: ", Suffering::kCutOff},
-    KindOfSweeps{"event lost: ", Suffering::kCutOff},
-    KindOfSweeps{"handle lost: ", Suffering::kCutOff},
-    KindOfSweeps{"left open: connections: ", Suffering::kLeak},
-    KindOfSweeps{"left open: descriptors: ", Suffering::kLeak},
-    KindOfSweeps{"wrong value: ", Suffering::kFalseReply},
+    KindOfSweeps{"stays broken: ", DefectEffect::kCutOff},
+    KindOfSweeps{"event lost: ", DefectEffect::kCutOff},
+    KindOfSweeps{"handle lost: ", DefectEffect::kCutOff},
+    KindOfSweeps{"left open: connections: ", DefectEffect::kLeak},
+    KindOfSweeps{"left open: descriptors: ", DefectEffect::kLeak},
+    KindOfSweeps{"wrong value: ", DefectEffect::kFalseReply},
 };
 
 // Returns "cmap_get" for "cmap_get_uint32".
@@ -102,15 +97,19 @@ class LibraryJudge {
     if ((kind_ == FindingKind::kNoEnd || kind_ == FindingKind::kWaits) && LibraryWaitsItself()) {
       return (ended_.function.empty() ? ended_.innermost : ended_.function) + " does not return";
     }
+    for (const DefectId id : run_.library_defects) {
+      if (CanExplainFinding(RowOf(id).effect)) return std::string(RowOf(id).text);
+    }
     if (kind_ == FindingKind::kMisuses || ProgramLeavesConnectionOpen()) return {};
     if (kind_ == FindingKind::kLeftOpen && LeaksOfLibrary(run_) > LeaksOfLibrary(baseline_.run)) {
       const std::string known = FindKnownDefect();
       return known.empty() ? "a connection stays open after it was finalized or failed to connect"
                            : known;
     }
-    if (MayMissDeathOverSockets()) {
-      return "over sockets, the descriptor of a dead connection never becomes ready";
-    }
+    if (MayMissDeathOverSockets()) return std::string(RowOf(DefectId::kSilentSocket).text);
+    if (const LibraryDefect& defect = RowOf(DefectId::kHandleRace);
+        CanExplainFinding(defect.effect) && HasRaceForHandle())
+      return std::string(defect.text);
     return FindKnownDefect();
   }
 
@@ -171,6 +170,28 @@ class LibraryJudge {
             kind_ == FindingKind::kWaits);
   }
 
+  // Tells whether two threads have connected at once, and a handle of theirs has then been refused.
+  [[nodiscard]] bool HasRaceForHandle() const {
+    const std::vector<Call>& calls = run_.history().calls;
+    const auto is_refused = [&calls](const Call& connect) {
+      for (const Call& call : calls) {
+        if (call.handle != connect.handle) continue;
+        if (call.result == "CS_ERR_BAD_HANDLE") return true;
+        if (call.op == Op::kFinalize) break;
+      }
+      return false;
+    };
+    const Call* earlier = nullptr;
+    for (const Call& call : calls) {
+      if (!MakesConnection(call.op)) continue;
+      if (earlier != nullptr && earlier->end_line > call.line && earlier->thread != call.thread &&
+          (is_refused(*earlier) || is_refused(call)))
+        return true;
+      earlier = &call;
+    }
+    return false;
+  }
+
   [[nodiscard]] bool LibraryCrashesItself() const {
     if (HandlerReenteredLibrary() || DamagedMemory(baseline_, run_)) return false;
     // Without a call stack the crash was a call of a null pointer. Pointers of the libraries can be
@@ -212,14 +233,27 @@ class LibraryJudge {
            });
   }
 
-  [[nodiscard]] bool CanExplainFinding(Suffering suffering) const {
+  [[nodiscard]] bool IsInLibraryOfDefect() const {
+    return std::ranges::any_of(run_.library_defects, [this](DefectId id) {
+      return ended_.innermost.starts_with(RowOf(id).library);
+    });
+  }
+
+  [[nodiscard]] bool CanExplainFinding(DefectEffect effect) const {
     const bool lives = baseline_.change_ns >= 0 || baseline_.signal_ns >= 0;
-    switch (suffering) {
-      case Suffering::kLeak:
+    switch (effect) {
+      case DefectEffect::kCrash:
+        // The program may crash by itself before the library does, so the place decides.
+        return kind_ == FindingKind::kCrash && IsInLibraryOfDefect() &&
+               !DamagedMemory(baseline_, run_);
+      case DefectEffect::kSpin:
+        return kind_ == FindingKind::kSpins || kind_ == FindingKind::kNoEnd ||
+               kind_ == FindingKind::kWaits;
+      case DefectEffect::kLeak:
         return kind_ == FindingKind::kLeftOpen;
-      case Suffering::kFalseReply:
+      case DefectEffect::kFalseReply:
         return kind_ != FindingKind::kLeftOpen;
-      case Suffering::kCutOff:
+      case DefectEffect::kCutOff:
         // A program that ends by itself could report that it got nothing, so being cut off does not
         // excuse its wrong answer or its lost change.
         return kind_ != FindingKind::kCrash && kind_ != FindingKind::kLeftOpen &&
@@ -231,13 +265,18 @@ class LibraryJudge {
   // Returns what libcmap is known to do after this fault.
   [[nodiscard]] std::string KnownDefectAfter(const Fault& fault, size_t nth) const {
     const std::string& injected = run_.injected[nth];
-    // Libqb 2.0.6 allocates its table of handles only once. It does not try again after an error.
-    if (fault.kind == FaultKind::kHostErrno &&
-        injected.find(":qb_hdb_handle_create") != std::string::npos) {
-      return CanExplainFinding(Suffering::kCutOff)
-                 ? "after one failed allocation, libqb never creates its handle table"
-                 : "";
-    }
+    const auto hits_call_of = [&fault](const LibraryDefect& defect) {
+      return fault.kind == FaultKind::kHostErrno &&
+             std::ranges::count(defect.calls, fault.call) > 0;
+    };
+    if (const LibraryDefect& defect = RowOf(DefectId::kNoHandleTable);
+        hits_call_of(defect) && injected.find(defect.function) != std::string::npos)
+      return std::string(CanExplainFinding(defect.effect) ? defect.text : "");
+    if (const LibraryDefect& defect = RowOf(DefectId::kClosesStandardInput);
+        hits_call_of(defect) && injected.find(defect.function) != std::string::npos &&
+        std::ranges::count(baseline_.plan.steps, Op::kInput, &Step::op) > 0 &&
+        (CanExplainFinding(defect.effect) || kind_ == FindingKind::kWrongAnswer))
+      return std::string(defect.text);
     const CallSite site = SiteOf(injected);
     // A static function of libcmap has no name in a call stack, so the trace must say which call
     // was running.
@@ -245,18 +284,14 @@ class LibraryJudge {
     const std::string called = !site.in_library ? site.function
                                : during.empty() ? ""
                                                 : "cmap_" + during;
-    // When the send fails, the request is already in the ring, so the service still answers it.
-    if (fault.kind == FaultKind::kHostErrno && fault.call == LibcCall::send &&
-        baseline_.plan.transport == Transport::kShm && !called.empty()) {
-      return ReusesConnectionAfter(run_.injections()[nth])
-                 ? "after a failed send, libqb matches each reply to the wrong request"
-                 : "";
-    }
+    if (const LibraryDefect& defect = RowOf(DefectId::kShiftedReplies);
+        hits_call_of(defect) && baseline_.plan.transport == Transport::kShm && !called.empty())
+      return std::string(ReusesConnectionAfter(run_.injections()[nth]) ? defect.text : "");
     const std::string where =
         FaultText(fault) + ": " + std::string(TransportName(baseline_.plan.transport));
     for (const std::string& function : {site.function, site.inner, WithoutTypeSuffix(called)}) {
       for (const KindOfSweeps& kind : kKindsOfSweeps) {
-        if (!CanExplainFinding(kind.suffering)) continue;
+        if (!CanExplainFinding(kind.effect)) continue;
         std::string signature = kind.name;
         signature.append(function).append(": ").append(where);
         const KnownFinding* const known = CorosyncKnownFindings().Find(signature);

@@ -94,6 +94,47 @@ TEST(LibraryFault, TellsWhoseDefectItIs) {
   }
 }
 
+TEST(LibraryFault, IsWhatTheRunHasNotedOfAKnownDefect) {
+  const auto is_of_library = [](const char* notes, FindingKind kind) {
+    ProgramOutcome run;
+    ReadNotes(notes, -1, run);
+    return !LibraryFault(Baseline(), {}, run, kind).empty();
+  };
+  const std::string spins = "defect " + std::to_string(static_cast<int>(DefectId::kWakeUpSpins));
+  EXPECT_TRUE(is_of_library(spins.c_str(), FindingKind::kSpins));
+  EXPECT_FALSE(is_of_library("ended libqb.so.0:qb_ipc_us_send app+0x10", FindingKind::kSpins));
+  const std::string aborts = "defect " + std::to_string(static_cast<int>(DefectId::kContextAborts));
+  const auto crash_in = [&](const char* place) {
+    return is_of_library((aborts + "\ncrashed " + place).c_str(), FindingKind::kCrash);
+  };
+  EXPECT_TRUE(crash_in("libglib-2.0.so.0:g_log app+0x10"));
+  EXPECT_FALSE(crash_in("app+0x20 libglib-2.0.so.0:g_main_loop_run app+0x10"));
+}
+
+TEST(LibraryFault, IsABadHandleOnlyAfterConcurrentConnections) {
+  const auto is_of_library = [](const std::string& connections) {
+    ProgramOutcome run;
+    run.trace =
+        connections + "0 > 2 get_uint8 handle=h2 key=a task=2\n0 < 2 CS_ERR_BAD_HANDLE task=2\n";
+    return !LibraryFault(Baseline(), {}, run, FindingKind::kStopped).empty();
+  };
+  const std::string first = "0 < 0 CS_OK handle=h1 task=1\n";
+  const std::string second = "0 > 1 initialize task=2\n0 < 1 CS_OK handle=h2 task=2\n";
+  EXPECT_TRUE(is_of_library("0 > 0 initialize task=1\n" + second + first));
+  EXPECT_FALSE(is_of_library("0 > 0 initialize task=1\n" + first + second));
+}
+
+TEST(LibraryFault, IsLostInputOnlyIfThePlanHasInput) {
+  const Trial trial = {{{.kind = FaultKind::kHostErrno, .call = LibcCall::socket}}, {}};
+  ProgramOutcome run;
+  run.injected = {kInitialize};
+  run.trace = "0 * 0 injected\n";
+  Baseline baseline;
+  EXPECT_EQ(LibraryFault(baseline, trial, run, FindingKind::kStopped), "");
+  baseline.plan.steps.emplace_back().op = Op::kInput;
+  EXPECT_NE(LibraryFault(baseline, trial, run, FindingKind::kStopped), "");
+}
+
 TEST(LibraryFault, IsOnlyWhatAFailedConnectionHasLeftOpen) {
   const auto blames_library = [](const std::string& calls, const std::string& left) {
     ProgramOutcome run;

@@ -148,6 +148,10 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
       const bool is_closed = TakeWord(line) == "closed";
       const std::string call(TakeWord(line));
       outcome.misuses.push_back({is_closed, call, std::string(line)});
+    } else if (word == "defect") {
+      const size_t row = ParseNumber<size_t>(line).value_or(SIZE_MAX);
+      if (row < LibraryDefects().size())
+        outcome.library_defects.push_back(LibraryDefects()[row].id);
     } else if (word == "tracks") {
       const int32_t mask = ParseNumber<int32_t>(TakeWord(line)).value_or(0);
       outcome.tracked.push_back({ParseTraceKey(line).value_or(""), mask});

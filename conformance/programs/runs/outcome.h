@@ -19,6 +19,7 @@
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
+#include "sim/runtime/defects/library_defects.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -87,6 +88,8 @@ struct ProgramOutcome {
   std::string lacking_call;             // the first of its system calls that a world lacks
   bool seeks_systemd = false;           // one of its processes has looked for systemd
   std::vector<HandleMisuse> misuses;
+  // The crashes that a fault has triggered, and a spin in which the run has ended.
+  std::vector<DefectId> library_defects;
   std::string corosync_failed;    // how the real corosync has ended by itself: "SIGSEGV"
   std::vector<std::string> told;  // what the world could not do for the program
   int crashed = 0;                // in a world: the signal by which a process has crashed first

@@ -12,6 +12,7 @@
 #include "sim/host/memory/arena.h"
 #include "sim/host/memory/target_memory.h"
 #include "sim/injection/c_library.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -48,7 +49,7 @@ bool InjectsAllocationFault(LibcCall id) {
 bool UsesArena() { return InClient() && TargetArena() != nullptr; }
 
 // Whether the address is in the code or data of a loaded file, and so was never allocated.
-bool IsInLoadedFile(const void* block) { return !LoadedSegmentAt(block).empty(); }
+bool IsInLoadedFile(const void* block) { return LoadedFile::Containing(block).has_value(); }
 
 bool IsArenaBlock(const void* block) {
   return TargetArena() != nullptr && TargetArena()->Owns(block);

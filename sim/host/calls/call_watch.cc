@@ -12,8 +12,8 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/harmless_calls.h"
 #include "sim/host/calls/real_calls.h"
-#include "sim/host/memory/target_memory.h"
 #include "sim/plan/client/build_library.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 // These two are null without a sanitizer. If the sanitizer is linked statically, these references
 // make the program export them.
@@ -56,7 +56,9 @@ bool IsCallOfRuntime(const RealSystemCall& call, const void* address) {
 
 // The segment of the C library that has its code.
 std::span<const char> CodeOfCLibrary() {
-  return LoadedSegmentAt(reinterpret_cast<const void*>(g_restorer));
+  const auto* const restorer = reinterpret_cast<const void*>(g_restorer);
+  const auto library = LoadedFile::Containing(restorer);
+  return library ? library->SegmentAt(restorer) : Memory();
 }
 
 long CarryOutWatchedCall(const RealSystemCall& call, const void* address) {

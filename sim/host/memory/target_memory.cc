@@ -1,6 +1,5 @@
 #include "sim/host/memory/target_memory.h"
 
-#include <link.h>
 #include <sys/mman.h>
 
 #include <algorithm>
@@ -10,8 +9,7 @@
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/memory/stack_memory.h"
-
-extern "C" void* __tls_get_addr(void* local);
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -20,12 +18,8 @@ namespace {
 constexpr size_t kPage = 4096;
 constexpr size_t kMostWritten = 1024;
 
-// The target's files that have thread_local variables: number and size.
-std::vector<std::pair<size_t, size_t>> g_local_modules;
-
-char* PageOf(const void* address) {
-  return reinterpret_cast<char*>(reinterpret_cast<uintptr_t>(address) & ~(kPage - 1));
-}
+// The target's files that have thread_local variables.
+std::vector<LoadedFile> g_files_with_locals;
 
 // Notes a write to a watched page, and lets it go on. Any other fault is a crash of the target, and
 // kills the worker.
@@ -36,77 +30,16 @@ void OnFault(int signal, siginfo_t* info, void*) {
   Real().signal(signal, SIG_DFL);  // the real call, even while client code runs
 }
 
-struct Range {
-  char* begin;
-  char* end;
-};
-
-void CollectRanges(const struct dl_phdr_info& info, std::vector<Range>& out) {
-  char* base = reinterpret_cast<char*>(info.dlpi_addr);
-  Range relro = {nullptr, nullptr};
-  for (int i = 0; i < info.dlpi_phnum; ++i) {
-    const ElfW(Phdr)& p = info.dlpi_phdr[i];
-    if (p.p_type == PT_GNU_RELRO) relro = {base + p.p_vaddr, base + p.p_vaddr + p.p_memsz};
-  }
-  for (int i = 0; i < info.dlpi_phnum; ++i) {
-    const ElfW(Phdr)& p = info.dlpi_phdr[i];
-    if (p.p_type != PT_LOAD || (p.p_flags & PF_W) == 0) continue;
-    Range range = {PageOf(base + p.p_vaddr), PageOf(base + p.p_vaddr + p.p_memsz + kPage - 1)};
-    // Skip the start of the segment, which the dynamic linker makes read-only after relocation.
-    if (relro.begin != nullptr && PageOf(relro.begin) <= range.begin) {
-      range.begin = std::max(range.begin, PageOf(relro.end));
-    }
-    if (range.begin < range.end) out.push_back(range);
-  }
-}
-
-// The dynamic linker's address of a thread_local variable (tls_index).
-struct Local {
-  size_t module;
-  size_t offset;
-};
-
-void CollectLocals(const struct dl_phdr_info& info) {
-  if (info.dlpi_tls_modid == 0) return;
-  for (int i = 0; i < info.dlpi_phnum; ++i) {
-    const ElfW(Phdr)& p = info.dlpi_phdr[i];
-    if (p.p_type == PT_TLS) g_local_modules.emplace_back(info.dlpi_tls_modid, p.p_memsz);
-  }
-}
-
 }  // namespace
 
-std::span<const char> LoadedSegmentAt(const void* address) {
-  struct Search {
-    uintptr_t address;
-    std::span<const char> found;
-  } search = {reinterpret_cast<uintptr_t>(address), {}};
-  dl_iterate_phdr(
-      [](dl_phdr_info* file, size_t, void* data) {
-        Search& s = *static_cast<Search*>(data);
-        for (const ElfW(Phdr) & segment : std::span(file->dlpi_phdr, file->dlpi_phnum)) {
-          const uintptr_t begin = file->dlpi_addr + segment.p_vaddr;
-          if (segment.p_type == PT_LOAD && s.address - begin < segment.p_memsz)
-            s.found = {reinterpret_cast<const char*>(begin), segment.p_memsz};
-        }
-        return s.found.empty() ? 0 : 1;
-      },
-      &search);
-  return search.found;
-}
-
 void TouchTargetLocals() {
-  for (const auto& [module, size] : g_local_modules) {
-    Local local = {module, 0};
-    __tls_get_addr(&local);
-  }
+  for (const LoadedFile& file : g_files_with_locals) static_cast<void>(file.ThreadData());
 }
 
 TargetLocals::TargetLocals() {
-  for (const auto& [module, size] : g_local_modules) {
-    Local local = {module, 0};
-    char* const begin = static_cast<char*>(__tls_get_addr(&local));
-    blocks_.push_back({begin, std::string(begin, size)});
+  for (const LoadedFile& file : g_files_with_locals) {
+    const Memory data = file.ThreadData();
+    blocks_.push_back({data.data(), std::string(data.data(), data.size())});
   }
 }
 
@@ -132,23 +65,13 @@ TargetMemory::TargetMemory() {
 TargetMemory::~TargetMemory() { g_target_memory = nullptr; }
 
 void TargetMemory::Watch(const std::vector<std::string>& files) {
-  struct Search {
-    const std::vector<std::string>& files;
-    std::vector<Range> ranges;
-  } search{files, {}};
-  dl_iterate_phdr(
-      [](struct dl_phdr_info* info, size_t, void* data) {
-        auto& s = *static_cast<Search*>(data);
-        if (std::ranges::count(s.files, info->dlpi_name) == 0) return 0;
-        CollectRanges(*info, s.ranges);
-        CollectLocals(*info);
-        return 0;
-      },
-      &search);
-  for (const Range& range : search.ranges) {
-    const auto size = static_cast<size_t>(range.end - range.begin);
-    segments_.push_back({range.begin, size, std::vector<bool>(size / kPage)});
-    mprotect(range.begin, size, PROT_READ);
+  for (const LoadedFile& file : LoadedFile::All()) {
+    if (std::ranges::count(files, file.path()) == 0) continue;
+    if (!file.ThreadData().empty()) g_files_with_locals.push_back(file);
+    for (const Memory pages : file.WritablePages()) {
+      segments_.push_back({pages.data(), pages.size(), std::vector<bool>(pages.size() / kPage)});
+      mprotect(pages.data(), pages.size(), PROT_READ);
+    }
   }
   written_.reserve(kMostWritten);
   locals_ = TargetLocals();

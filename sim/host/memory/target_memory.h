@@ -71,9 +71,6 @@ class TargetMemory {
   TargetLocals locals_;        // of the first task's thread
 };
 
-// The segment of code or data of a loaded file that has this address. Empty if there is none.
-[[nodiscard]] std::span<const char> LoadedSegmentAt(const void* address);
-
 // Gives the calling thread its copy of the target's thread_local variables. Otherwise the dynamic
 // linker would make the copy at the first use, with client code's malloc.
 void TouchTargetLocals();

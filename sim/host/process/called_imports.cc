@@ -1,11 +1,9 @@
 #include "sim/host/process/called_imports.h"
 
-#include <link.h>
-
 #include <algorithm>
 #include <utility>
 
-#include "sim/plan/client/build_library.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -51,9 +49,9 @@ void* StubFor(const char* name, void* function) {
 }  // namespace
 
 void WatchImports(const std::vector<std::string>& files, const std::vector<std::string>& names) {
-  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
-    if (std::ranges::count(files, file->l_name) == 0) continue;
-    RebindImports(*file, [&names](const char* name, void* function) {
+  for (const LoadedFile& file : LoadedFile::All()) {
+    if (std::ranges::count(files, file.path()) == 0) continue;
+    file.RebindEach([&names](const char* name, void* function) {
       return std::ranges::count(names, name) > 0 ? StubFor(name, function) : function;
     });
   }

@@ -1,7 +1,6 @@
 // The simulated worker: a process that loads one target library and runs plans on it on the virtual
 // host. See worker_protocol.h. It links neither libcmap nor libqb, because the dynamic linker would
 // bind the target's own calls to them.
-#include <link.h>
 #include <malloc.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -33,6 +32,7 @@
 #include "sim/plan/client/message_channel.h"
 #include "sim/plan/client/worker_protocol.h"
 #include "sim/plan/plan_codec.h"
+#include "sim/runtime/elf/loaded_file.h"
 #include "sim/service/cmap/store.h"
 
 namespace cmapsim {
@@ -44,8 +44,7 @@ constexpr struct rlimit kMostPrinted = {rlim_t{64} << 20, rlim_t{64} << 20};
 
 std::vector<std::string> LoadedFiles() {
   std::vector<std::string> files;
-  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next)
-    files.emplace_back(file->l_name);
+  for (const LoadedFile& file : LoadedFile::All()) files.emplace_back(file.path());
   return files;
 }
 

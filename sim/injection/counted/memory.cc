@@ -1,9 +1,7 @@
 // Memory: see counted.inc. Under the address sanitizer this file defines nothing, because the
 // process must use the sanitizer's malloc.
 #if !defined(__SANITIZE_ADDRESS__)
-#include <elf.h>
 #include <malloc.h>
-#include <sys/auxv.h>
 
 #include <algorithm>
 #include <array>
@@ -11,29 +9,14 @@
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
-#include <span>
 
 #include "sim/injection/counted/counting.h"
 #include "sim/plan/client/build_library.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace injection {
 namespace {
-
-// The dynamic linker allocates a library's thread-local variables at their first use, and ends the
-// process if it gets no memory. No library can handle that.
-bool IsCodeOfDynamicLinker(void* code) {
-  // NOLINTNEXTLINE(performance-no-int-to-ptr)
-  const auto* const linker = reinterpret_cast<const char*>(getauxval(AT_BASE));
-  if (linker == nullptr) return false;
-  const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(linker);
-  const std::span segments(reinterpret_cast<const Elf64_Phdr*>(linker + header.e_phoff),
-                           header.e_phnum);
-  const uintptr_t offset = reinterpret_cast<uintptr_t>(code) - reinterpret_cast<uintptr_t>(linker);
-  return std::ranges::any_of(segments, [offset](const Elf64_Phdr& segment) {
-    return segment.p_type == PT_LOAD && offset - segment.p_vaddr < segment.p_memsz;
-  });
-}
 
 // A block of a library under test may end in a trailer. It tells the block from the harness's, and
 // is the red zone for ASan.
@@ -80,7 +63,9 @@ template <typename RealCall>
 [[gnu::always_inline]] inline void* Allocate(LibcCall id, size_t size, RealCall real,
                                              void* old = nullptr) {
   const bool of_client = InClient();
-  const bool of_linker = of_client && IsCodeOfDynamicLinker(__builtin_return_address(0));
+  // The dynamic linker allocates a library's thread-local variables at their first use, and ends
+  // the process if it gets no memory. No library can handle that.
+  const bool of_linker = of_client && LoadedFile::IsInDynamicLinker(__builtin_return_address(0));
   if (of_client && !of_linker && CountRealCall(id).error != 0) {
     errno = ENOMEM;
     return nullptr;

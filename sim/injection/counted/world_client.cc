@@ -71,6 +71,7 @@ void SwitchTo(const Thread& next, int64_t at) {
 
 // Gives the turn to the thread that the plan's schedule chooses.
 void TakeTurns() {
+  if (t_ignores_schedule) return;
   const auto turn = OwnTurns().Before(g_world_client->calls);
   if (!turn) return;
   const Thread& me = RunningThread();
@@ -344,6 +345,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
     return;
   }
   if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), call);
+  if (call == LibcCall::send) g_world_client->last_send_was_refused = result == -EAGAIN;
   // Leave the line of mmap to descriptors.cc, because its result, an address, must not be traced.
   TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
   if (line == nullptr) return;

@@ -51,6 +51,7 @@ struct WorldClient {
   int32_t last_task = 0;
   int64_t calls = 0;                       // of the first process
   uint64_t outputs = 0;                    // cmapsim_outputs at the last call
+  bool last_send_was_refused = false;      // with EAGAIN
   void (*note_injections)() = nullptr;     // ProgramState::unnoted_injections
   void (*note_place)(LibcCall) = nullptr;  // is called for each call that is counted
   void (*around_call)() = nullptr;         // is called before and after each such call
@@ -63,6 +64,10 @@ struct WorldClient {
 
 // Whether this thread runs client code in a world that counts its calls.
 [[nodiscard]] inline bool InWorld() { return InClient() && g_world_client != nullptr; }
+
+// While it is set, the plan's schedule does not switch away from this thread.
+[[gnu::visibility("hidden"),
+  gnu::tls_model("initial-exec")]] inline thread_local constinit bool t_ignores_schedule = false;
 
 // The number of blocks that client code has allocated and not freed. Only the thread that has the
 // turn changes it.

@@ -7,6 +7,7 @@ cc_component(
     name = "client",
     deps = [
         "//sim/plan",
+        "//sim/runtime/elf",
         "@system//:corosync_headers",
     ],
 )

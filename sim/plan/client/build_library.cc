@@ -2,14 +2,14 @@
 
 #include <dlfcn.h>
 #include <glob.h>
+#include <link.h>
 #include <sys/mman.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <cstring>
-#include <span>
-#include <utility>
+
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace client {
@@ -50,13 +50,6 @@ ErrorOr<void*> OpenWithRuntime(const std::string& name) {
   return library;
 }
 
-bool IsInThisFile(const void* address) {
-  Dl_info own = {};
-  Dl_info other = {};
-  dladdr(&g_has_address_sanitizer, &own);
-  return dladdr(address, &other) != 0 && other.dli_fbase == own.dli_fbase;
-}
-
 // ASan's own strdup would allocate from its heap, which the worker does not count.
 size_t (*g_strlen_of_asan)(const char*) = nullptr;
 char* CheckedStrdup(const char* text) {
@@ -76,16 +69,17 @@ void UseStringFunctionsOfAsan(void* library) {
   };
   g_memmove_of_asan = reinterpret_cast<CopyFunction>(of_asan("memmove"));
   g_strlen_of_asan = reinterpret_cast<decltype(g_strlen_of_asan)>(of_asan("strlen"));
+  const auto own = LoadedFile::Containing(&g_has_address_sanitizer);
   const auto rebind = [&](const char* name, void* function) {
     if (name == std::string_view("strdup") && g_strlen_of_asan != nullptr)
       return reinterpret_cast<void*>(&CheckedStrdup);
     // Keep a function that the worker defines.
-    if (std::ranges::count(kNames, name) == 0 || IsInThisFile(function)) return function;
+    if (std::ranges::count(kNames, name) == 0 || own->Contains(function)) return function;
     void* const checked = of_asan(name);
     return checked != nullptr ? checked : function;
   };
   for (const auto* file = static_cast<link_map*>(library); file != nullptr; file = file->l_next) {
-    if (!IsSanitizerRuntime(file->l_name)) RebindImports(*file, rebind);
+    if (!IsSanitizerRuntime(file->l_name)) LoadedFile::Containing(file->l_ld)->RebindEach(rebind);
   }
 }
 
@@ -114,33 +108,6 @@ ErrorOr<void*> OpenLibraryOfBuild(const std::string& name) {
   }
   return library;
 }
-
-// NOLINTBEGIN(performance-no-int-to-ptr): ELF has numbers
-void RebindImports(const link_map& file, const std::function<void*(const char*, void*)>& rebind) {
-  constexpr uintptr_t kPage = 4096;
-  std::array<uintptr_t, DT_NUM> tags = {};  // the dynamic linker has made the addresses absolute
-  for (const ElfW(Dyn)* entry = file.l_ld; entry->d_tag != DT_NULL; ++entry) {
-    if (entry->d_tag < DT_NUM) tags[static_cast<size_t>(entry->d_tag)] = entry->d_un.d_ptr;
-  }
-  for (const auto& [table, size] : {std::pair(DT_JMPREL, DT_PLTRELSZ), {DT_RELA, DT_RELASZ}}) {
-    for (const ElfW(Rela) & one :
-         std::span(reinterpret_cast<ElfW(Rela)*>(tags[table]), tags[size] / sizeof(ElfW(Rela)))) {
-      const auto& symbol = reinterpret_cast<ElfW(Sym)*>(tags[DT_SYMTAB])[ELF64_R_SYM(one.r_info)];
-      const auto type = ELF64_R_TYPE(one.r_info);
-      const bool is_call = type == R_X86_64_JUMP_SLOT ||
-                           (type == R_X86_64_GLOB_DAT && ELF64_ST_TYPE(symbol.st_info) == STT_FUNC);
-      const uintptr_t address = file.l_addr + one.r_offset;
-      void** const slot = reinterpret_cast<void**>(address);
-      if (!is_call || *slot == nullptr) continue;
-      void* const function =
-          rebind(reinterpret_cast<char*>(tags[DT_STRTAB]) + symbol.st_name, *slot);
-      if (function == *slot) continue;
-      mprotect(reinterpret_cast<void*>(address - address % kPage), kPage, PROT_READ | PROT_WRITE);
-      *slot = function;
-    }
-  }
-}
-// NOLINTEND(performance-no-int-to-ptr)
 
 void MarkAllocated(const void* block, size_t size, size_t capacity, size_t before) {
   unsigned char* const shadow = ShadowOf(block);

@@ -6,10 +6,7 @@
 // mark their blocks in ASan's shadow memory.
 #pragma once
 
-#include <link.h>
-
 #include <cstddef>
-#include <functional>
 #include <string>
 #include <string_view>
 
@@ -25,10 +22,6 @@ inline namespace client {
 [[nodiscard]] bool IsSanitizerRuntime(std::string_view path);
 // Tells whether this process has loaded ASan, whose shadow memory is larger than any limit.
 [[nodiscard]] bool HasAddressSanitizer();
-
-// Calls `rebind` with the name and the address of each function that the file imports. The file
-// then calls the function that it returns.
-void RebindImports(const link_map& file, const std::function<void*(const char*, void*)>& rebind);
 
 using CopyFunction = void* (*)(void*, const void*, size_t);
 // ASan's memmove, for a worker that defines memcpy itself. Null unless a library has loaded ASan.

@@ -3,7 +3,6 @@
 //
 // Each instrumented file has a copy of its runtime, which exports nothing. But each copy reads a
 // variable of the environment before it writes. So other programs pay next to nothing.
-#include <dlfcn.h>
 #include <unwind.h>
 
 #include <algorithm>
@@ -17,7 +16,7 @@
 
 #include "sim/core/text.h"
 #include "sim/injection/counted/world_client.h"
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 
 namespace cmapsim {
 inline namespace preload {
@@ -57,15 +56,15 @@ bool IsInCoverageRuntime(const char* address) {
   });
 }
 
-void RecordRuntimeInFile(const link_map* loaded, bool surely_has_one) {
+void RecordRuntimeInFile(const LoadedFile& loaded, bool surely_has_one) {
   const HarnessScope harness;
   const UntimedCalls unnoticed;
   const int error = errno;
-  const OwnFile file(loaded);
+  const FileSymbols file(loaded);
   CoverageRuntime runtime = {file.Functions(&IsOfCoverageRuntime)};
   if (surely_has_one && runtime.functions.empty()) runtime.code_at_exit = file.Section(".text");
   if (surely_has_one || !runtime.functions.empty()) {
-    CoverageRuntimes()[loaded->l_addr] = std::move(runtime);
+    CoverageRuntimes()[loaded.base()] = std::move(runtime);
     g_has_coverage = true;
   }
   errno = error;
@@ -74,13 +73,14 @@ void RecordRuntimeInFile(const link_map* loaded, bool surely_has_one) {
 // The runtime in a file that dlopen(3) loads may allocate before it reads its variable.
 void ScanNewlyLoadedFiles() {
   static size_t seen = 0;  // the number of loaded files at the previous call
-  size_t count = 0;
-  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
-    ++count;
-    if (seen == 0 || count <= seen) continue;
-    RecordRuntimeInFile(file, /*surely_has_one=*/false);
-  }
-  seen = count;
+  const size_t count = LoadedFile::Count();
+  const size_t earlier = std::exchange(seen, count);
+  if (earlier == 0 || count <= earlier) return;
+  const HarnessScope harness;
+  const UntimedCalls unnoticed;
+  const std::vector<LoadedFile> files = LoadedFile::All();
+  for (size_t i = earlier; i < files.size(); ++i)
+    RecordRuntimeInFile(files[i], /*surely_has_one=*/false);
 }
 
 bool IsCoverageRuntimeOnStack() {
@@ -103,12 +103,9 @@ bool IsCoverageRuntimeOnStack() {
 
 void RecordCoverageRuntime(const void* caller) {
   const HarnessScope harness;
-  Dl_info info = {};
-  void* extra = nullptr;
-  if (dladdr1(caller, &info, &extra, RTLD_DL_LINKMAP) == 0) return;
-  const auto* const loaded = static_cast<const link_map*>(extra);
-  if (!CoverageRuntimes().contains(loaded->l_addr))
-    RecordRuntimeInFile(loaded, /*surely_has_one=*/true);
+  const auto loaded = LoadedFile::Containing(caller);
+  if (loaded && !CoverageRuntimes().contains(loaded->base()))
+    RecordRuntimeInFile(*loaded, /*surely_has_one=*/true);
 }
 
 [[gnu::constructor]] void OfferToWorldClient() {

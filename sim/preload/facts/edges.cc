@@ -8,7 +8,7 @@
 #include <span>
 #include <string>
 
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 
 namespace cmapsim {
 inline namespace preload {
@@ -35,7 +35,7 @@ bool RedirectFunction(std::span<char> function, void (*to)(const uint32_t*)) {
 }  // namespace
 
 void FindEdges() {
-  const OwnFile file;
+  const FileSymbols file(LoadedFile::Program());
   if (const auto counters = file.Section("__sancov_cntrs"); !counters.empty()) {
     g_counters = {reinterpret_cast<uint8_t*>(counters.data()), counters.size()};
     return;

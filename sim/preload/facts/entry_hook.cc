@@ -11,7 +11,7 @@
 #include "sim/injection/caller.h"
 #include "sim/injection/counted/real_calls.h"
 #include "sim/injection/counted/world_client.h"
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 
 namespace cmapsim {
 inline namespace preload {
@@ -41,7 +41,7 @@ void OnTrap(int /*signal*/, siginfo_t* /*info*/, void* context) {
 
 bool HookEntry(const char* function, void (*hook)()) {
   g_entry = static_cast<char*>(dlsym(RTLD_DEFAULT, function));
-  if (g_entry == nullptr) g_entry = OwnFile().Function(function).data();
+  if (g_entry == nullptr) g_entry = FileSymbols(LoadedFile::Program()).Function(function).data();
   if (g_entry == nullptr) return false;
   g_replaced_byte = *g_entry;
   g_hook = hook;

@@ -16,7 +16,7 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/injection/caller.h"
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,performance-no-int-to-ptr): null without the sanitizer
 extern "C" [[gnu::weak]] int __lsan_do_recoverable_leak_check();
@@ -26,18 +26,13 @@ namespace cmapsim {
 inline namespace preload {
 namespace {
 
-bool HasOwnMalloc() {
-  Dl_info file = {};
-  void* loaded = nullptr;
-  return dladdr1(dlsym(RTLD_DEFAULT, "malloc"), &file, &loaded, RTLD_DL_LINKMAP) != 0 &&
-         *static_cast<link_map*>(loaded)->l_name == '\0';
-}
+bool HasOwnMalloc() { return LoadedFile::Program().Contains(dlsym(RTLD_DEFAULT, "malloc")); }
 
 std::string ReportOfLeaks() {
   int (*check)() = &__lsan_do_recoverable_leak_check;
   void (*report_to)(void*) = &__sanitizer_set_report_fd;
   if (check == nullptr && HasOwnMalloc()) {  // gcc's -static-libasan exports neither function
-    const OwnFile program;
+    const FileSymbols program(LoadedFile::Program());
     check =
         reinterpret_cast<int (*)()>(program.Function("__lsan_do_recoverable_leak_check").data());
     report_to =

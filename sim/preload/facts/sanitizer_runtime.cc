@@ -11,7 +11,7 @@
 
 #include "sim/core/text.h"
 #include "sim/injection/counted/world_client.h"
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 
 // All sanitizers have this function.
 extern "C" [[gnu::weak]] void __sanitizer_set_report_path(const char* path);
@@ -22,8 +22,10 @@ namespace {
 
 // clang links a sanitizer into the program, where only names tell its functions apart.
 bool IsInternalToLinkedSanitizer(const char* address) {
-  static const auto* const functions = new std::vector(OwnFile().Functions(
-      [](std::string_view name) { return name.starts_with("_ZN11__sanitizer"); }));
+  static const auto* const functions =
+      new std::vector(FileSymbols(LoadedFile::Program()).Functions([](std::string_view name) {
+        return name.starts_with("_ZN11__sanitizer");
+      }));
   return std::ranges::any_of(*functions, [address](std::span<char> code) {
     return address > code.data() && address <= code.data() + code.size();
   });

@@ -33,15 +33,6 @@ char* ReserveZeroPages(size_t size, int sharing) {
   return static_cast<char*>(memory);
 }
 
-void ExcludeRange(Memory hole, std::vector<Memory>& parts) {
-  for (const Memory part : std::exchange(parts, {})) {
-    char* const end = part.data() + part.size();
-    parts.emplace_back(part.data(), std::clamp(hole.data(), part.data(), end));
-    parts.emplace_back(std::clamp(hole.data() + hole.size(), part.data(), end), end);
-  }
-  std::erase_if(parts, [](Memory part) { return part.empty(); });
-}
-
 void ForEachTouchedPage(Memory memory, const std::function<void(Memory)>& take) {
   std::array<unsigned char, 512> states;
   char* const end = memory.data() + memory.size();

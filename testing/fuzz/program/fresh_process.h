@@ -14,7 +14,8 @@
 #include <vector>
 
 #include "sim/host/files/descriptors.h"
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/program/guards/shared_mappings.h"
 
 namespace cmapsim {

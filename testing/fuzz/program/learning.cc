@@ -9,6 +9,7 @@
 #include "sim/service/cmap/rules.h"
 #include "testing/fuzz/inputs/corosync_keys.h"
 #include "testing/fuzz/inputs/input.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/users.h"
 #include "testing/fuzz/refusal.h"

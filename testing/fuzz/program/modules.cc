@@ -8,6 +8,7 @@
 #include "sim/host/idle/idle_calls.h"
 #include "sim/injection/caller.h"
 #include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/heap/program_heap.h"

@@ -4,7 +4,7 @@
 
 #include <functional>
 
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 #include "testing/fuzz/search/trial.h"
 
 namespace cmapsim {

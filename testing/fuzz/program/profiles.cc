@@ -1,11 +1,9 @@
 #include "testing/fuzz/program/profiles.h"
 
-#include <dlfcn.h>
-
 #include <cstdlib>
 #include <string>
 
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 #include "testing/fuzz/refusal.h"
 
 namespace cmapsim {
@@ -14,7 +12,7 @@ inline namespace fuzz {
 std::vector<Memory> KeepProfileOf(const LoadedFile& library) {
   // Each runtime reads a variable of the environment, and most other libraries do not.
   if (*library.path() == '\0' || !library.Imports().contains("getenv")) return {};
-  const OwnFile file(static_cast<link_map*>(dlopen(library.path(), RTLD_LAZY | RTLD_NOLOAD)));
+  const FileSymbols file(library);
   const Memory counters = file.Section("__llvm_prf_cnts");
   if (counters.empty()) return {};
   // The library's own exit handlers never run (guards/destructors.h).

@@ -52,7 +52,7 @@ bool ImportsCmap(const LoadedFile& file) { return IsInstrumented(file) && Connec
 // Refuses a program whose link has hidden the functions of the sanitizer. cmapsim-cc leaves out the
 // usual options that do so, but a linker script can do it too.
 void RequireExports(bool is_fuzzer) {
-  const LoadedFile executable = LoadedFile::All().front();
+  const LoadedFile executable = LoadedFile::Program();
   const auto require = [&](const char* name, const void* found) {
     if (executable.Contains(found)) return;
     Refuse("the program does not export " + std::string(name) +

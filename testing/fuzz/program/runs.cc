@@ -10,6 +10,7 @@
 #include "testing/fuzz/client.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/fuzzer.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/users.h"

@@ -6,7 +6,7 @@
 
 #include <functional>
 
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace fuzz {

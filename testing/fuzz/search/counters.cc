@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdio>
 #include <cstring>
 #include <set>
@@ -81,13 +82,11 @@ bool HasCounters(const LoadedFile& file) {
 
 // "./program+0x1a2b", as addr2line takes it.
 std::string FileAndOffsetOf(const char* code) {
-  Dl_info info = {};
-  link_map* file = nullptr;
-  dladdr1(code, &info, reinterpret_cast<void**>(&file), RTLD_DL_LINKMAP);
+  const LoadedFile file = LoadedFile::Containing(code).value_or(LoadedFile::Program());
   std::array<char, 24> offset;
   std::snprintf(offset.data(), offset.size(), "+%#zx",
-                reinterpret_cast<uintptr_t>(code) - file->l_addr);
-  return std::string(info.dli_fname) + offset.data();
+                reinterpret_cast<uintptr_t>(code) - file.base());
+  return std::string(*file.path() == '\0' ? program_invocation_name : file.path()) + offset.data();
 }
 
 }  // namespace

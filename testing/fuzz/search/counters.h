@@ -2,7 +2,7 @@
 // neither the fuzzer nor the sanitizer sees what it does.
 #pragma once
 
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -10,6 +10,7 @@
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/idle/process_calls.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/running_input.h"
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): pthread_atfork(3) calls it

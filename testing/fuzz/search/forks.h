@@ -10,7 +10,7 @@
 #include <optional>
 
 #include "sim/host/machine/virtual_host.h"
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 #include "testing/fuzz/search/run_ending.h"
 
 namespace cmapsim {

@@ -7,8 +7,8 @@
 #include <cerrno>
 
 #include "sim/core/lists.h"
+#include "sim/runtime/elf/loaded_file.h"
 #include "sim/service/cmap/rules.h"
-#include "testing/fuzz/loaded_file.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/search/evidence.h"
 #include "testing/fuzz/search/forks.h"

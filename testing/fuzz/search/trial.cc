@@ -7,7 +7,8 @@
 
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
 

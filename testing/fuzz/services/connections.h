@@ -16,8 +16,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/runtime/elf/loaded_file.h"
 #include "testing/fuzz/inputs/fuzz_target.h"
-#include "testing/fuzz/loaded_file.h"
 #include "testing/fuzz/search/callbacks.h"
 #include "testing/fuzz/services/event_socket.h"
 #include "testing/fuzz/services/membership.h"

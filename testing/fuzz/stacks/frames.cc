@@ -11,21 +11,11 @@
 #include <vector>
 
 #include "sim/core/machine/runfiles.h"
-#include "sim/core/process/process.h"
-#include "sim/core/text.h"
 #include "sim/host/process/interposers.h"
 #include "sim/stacks/stuck_threads.h"
 
 namespace cmapsim {
 inline namespace fuzz {
-namespace {
-
-std::string FirstPlaceOfUser(std::vector<std::string> places) {
-  places.insert(places.begin(), {PathOfStackPrinter(), "--first-of-user"});
-  return std::string(Trimmed(OutputOf(places, {"LD_PRELOAD="}).value_or(""), "\n"));
-}
-
-}  // namespace
 
 std::string OffsetAndFileOf(const void* code) {
   Dl_info info = {};
@@ -60,11 +50,11 @@ std::string FirstFrameOfUser(const Frames& frames) {
     const std::string frame = OffsetAndFileOf(code);
     if (!frame.empty() && !frame.ends_with(own)) places.push_back(frame);
   }
-  return FirstPlaceOfUser(std::move(places));
+  return DescribeFirstFrameOfUser(PathOfStackPrinter(), std::move(places));
 }
 
 std::string DescribeFrameOfUser(std::string_view place) {
-  return FirstPlaceOfUser({std::string(place)});
+  return DescribeFirstFrameOfUser(PathOfStackPrinter(), {std::string(place)});
 }
 
 std::string PathOfFuzzHost() {

@@ -30,6 +30,8 @@ class TestEngine {
   [[nodiscard]] virtual Caller& caller() = 0;
   // Whether the thread is in a call of libcmap whose allocations the caller does not own.
   [[nodiscard]] virtual bool IsAllocatingForLibcmap() = 0;
+  // While it is set, the plan's schedule does not switch away from the calling thread.
+  [[nodiscard]] virtual bool& keeps_turn() = 0;
   // False in a process that the body has forked.
   [[nodiscard]] virtual bool IsProcessOfBody() = 0;
   [[nodiscard]] virtual bool HasRealCorosync() = 0;
@@ -44,6 +46,8 @@ class TestEngine {
   [[nodiscard]] virtual std::vector<FirstKey> LastKeys() = 0;
   // Its occurrences count from now on. `at_once`: the service does not wait for a request.
   [[nodiscard]] virtual ErrorOr<void> AddFault(Fault fault, bool at_once) = 0;
+  // See Injector::WithholdIf.
+  virtual void WithholdFaultsIf(bool (*withholds)(size_t index, const Fault& fault)) = 0;
   // Those of the plan come first.
   [[nodiscard]] virtual std::vector<Fault> Faults() = 0;
   [[nodiscard]] virtual std::string_view Trace() = 0;

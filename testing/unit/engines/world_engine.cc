@@ -68,6 +68,7 @@ class WorldEngine final : public TestEngine {
 
   Caller& caller() override { return t_client; }
   bool IsAllocatingForLibcmap() override { return preload::IsAllocatingForLibcmap(); }
+  bool& keeps_turn() override { return t_ignores_schedule; }
   bool IsProcessOfBody() override { return IsMainProcessOfProgram(); }
   bool HasRealCorosync() override { return HasCorosync(); }
   bool HasConnected() override { return g_world_client->program.is_client; }
@@ -88,6 +89,10 @@ class WorldEngine final : public TestEngine {
     // The service adds the earlier occurrences to its own faults.
     if (fault.nth > 0 && RowOf(fault.kind).OfHost()) fault.nth += OccurredInWorld(fault);
     return preload::AddFault(fault, at_once);
+  }
+  void WithholdFaultsIf(Injector::Filter withholds) override {
+    g_world_client->of_first.WithholdIf(withholds);
+    g_world_client->of_program.WithholdIf(withholds);
   }
   std::vector<Fault> Faults() override { return FaultsOf(TheMemory()).faults; }
   std::string_view Trace() override { return TraceOf(TheMemory()); }

@@ -117,6 +117,7 @@ class VirtualHostEngine final : public HostEngine {
   Caller& caller() override { return t_client; }
   bool IsAllocatingForLibcmap() override { return IsLibcmapAllocatingForItself(); }
   bool IsProcessOfBody() override { return true; }
+  bool& keeps_turn() override { return host_.tasks().current().keeps_turn; }
   bool HasRealCorosync() override { return false; }
   bool HasConnected() override { return host_.injector().count(LibcCall::connect) > 0; }
 
@@ -124,6 +125,9 @@ class VirtualHostEngine final : public HostEngine {
   std::string RequestStep(const Step& step) override;
   std::vector<FirstKey> LastKeys() override;
   ErrorOr<void> AddFault(Fault fault, bool at_once) override;
+  void WithholdFaultsIf(Injector::Filter withholds) override {
+    host_.injector().WithholdIf(withholds);
+  }
   std::vector<Fault> Faults() override { return plan_.faults; }
   std::string_view Trace() override {
     return {g_shared_run->trace.data(), g_shared_run->state.trace_size};

@@ -63,6 +63,14 @@ for loop in uv event; do
 done
 read -ra glib < <(pkg-config --cflags --libs glib-2.0 2>/dev/null)
 compiled glib cc $others/glib_loop.c "${glib[@]}" && same GLib "$work/glib"
+if [[ -x $work/qb ]]; then
+  write_plan 'faults: [{fault: host.epoll_create1.errno, errno: EMFILE}]'
+  run 2 --plan="$work/plan.yaml" -- "$work/qb"
+  says 'a library has a known defect: qb_loop_create'
+fi
+write_plan 'faults: [{fault: host.send.errno, errno: EAGAIN, from: 2}]'
+run 2 --plan="$work/plan.yaml" --call-limit=2000 -- corosync-cmapctl -g totem.version
+says 'a library has a known defect: while its socket is full'
 if [[ -x /usr/bin/python3 ]]; then
   for script in threads subprocesses asyncio_loop processes; do same "Python: $script" /usr/bin/python3 $others/$script.py; done
 else

@@ -7,7 +7,7 @@
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/injection/c_library.h"
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -7,8 +7,8 @@
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/service/client_ends.h"
+#include "sim/runtime/elf/loaded_file.h"
 #include "sim/world/nesting/nesting.h"
-#include "testing/fuzz/loaded_file.h"
 #include "testing/fuzz/refusal.h"
 
 namespace cmapsim {

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <span>
 
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -6,6 +6,7 @@
 
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/memory/connection_heap.h"
+#include "testing/fuzz/memory/snapshot.h"
 #include "testing/fuzz/openers.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/injection/caller.h"
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 #include "testing/fuzz/program/sanitizer.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"

@@ -1,11 +1,14 @@
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 #include <dlfcn.h>
+#include <sys/auxv.h>
 #include <sys/mman.h>
+#include <unwind.h>
 
 #include <algorithm>
 #include <array>
 #include <climits>
+#include <utility>
 
 #include "sim/core/text.h"
 
@@ -13,7 +16,7 @@
 extern "C" void* __tls_get_addr(const size_t* index);
 
 namespace cmapsim {
-inline namespace fuzz {
+inline namespace elf {
 namespace {
 
 template <typename T>
@@ -27,15 +30,62 @@ uintptr_t PageOfAddress(const void* address) {
 
 }  // namespace
 
+template <typename Predicate>
+std::optional<LoadedFile> LoadedFile::FindIf(Predicate is_wanted) {
+  struct Search {
+    Predicate& is_wanted;
+    std::optional<LoadedFile> found;
+  } search = {is_wanted, {}};
+  dl_iterate_phdr(
+      [](dl_phdr_info* info, size_t /*size*/, void* given) {
+        Search& state = *static_cast<Search*>(given);
+        if (const LoadedFile file(*info); state.is_wanted(file)) state.found = file;
+        return state.found ? 1 : 0;
+      },
+      &search);
+  return search.found;
+}
+
 std::vector<LoadedFile> LoadedFile::All() {
   std::vector<LoadedFile> files;
-  dl_iterate_phdr(
-      [](dl_phdr_info* info, size_t, void* out) {
-        static_cast<std::vector<LoadedFile>*>(out)->push_back(LoadedFile(*info));
-        return 0;
-      },
-      &files);
+  static_cast<void>(FindIf([&files](const LoadedFile& file) {
+    files.push_back(file);
+    return false;
+  }));
   return files;
+}
+
+LoadedFile LoadedFile::Program() {
+  return *FindIf([](const LoadedFile& /*file*/) { return true; });
+}
+
+std::optional<LoadedFile> LoadedFile::Containing(const void* address) {
+  return FindIf([address](const LoadedFile& file) { return file.Contains(address); });
+}
+
+std::optional<LoadedFile> LoadedFile::Named(std::string_view begin) {
+  return FindIf([begin](const LoadedFile& file) { return file.IsNamed(begin); });
+}
+
+size_t LoadedFile::Count() {
+  size_t count = 0;
+  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) ++count;
+  return count;
+}
+
+uint64_t LoadedFile::CountLoads() {
+  const dl_phdr_info info = Program().info_;
+  return info.dlpi_adds + info.dlpi_subs;
+}
+
+bool LoadedFile::IsInDynamicLinker(const void* address) {
+  dl_phdr_info info = {};
+  info.dlpi_addr = getauxval(AT_BASE);
+  if (info.dlpi_addr == 0) return false;
+  const auto& header = *At<const ElfW(Ehdr)>(info.dlpi_addr);
+  info.dlpi_phdr = At<const ElfW(Phdr)>(info.dlpi_addr + header.e_phoff);
+  info.dlpi_phnum = header.e_phnum;
+  return LoadedFile(info).Contains(address);
 }
 
 std::string LoadedFile::AbsolutePath() const {
@@ -62,10 +112,26 @@ std::span<char> LoadedFile::LastSegmentOfType(uint32_t type) const {
   return last;
 }
 
-bool LoadedFile::Contains(const void* address) const {
-  return std::ranges::any_of(std::span(info_.dlpi_phdr, info_.dlpi_phnum), [&](const auto& header) {
-    return header.p_type == PT_LOAD && LiesIn(address, Segment(header));
-  });
+Memory LoadedFile::SegmentAt(const void* address) const {
+  for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
+    if (header.p_type == PT_LOAD && LiesIn(address, Segment(header))) return Segment(header);
+  }
+  return {};
+}
+
+std::vector<Memory> LoadedFile::WritablePages() const {
+  const Memory fixed = LastSegmentOfType(PT_GNU_RELRO);
+  std::vector<Memory> parts;
+  for (const auto& header : std::span(info_.dlpi_phdr, info_.dlpi_phnum)) {
+    if (header.p_type != PT_LOAD || (header.p_flags & PF_W) == 0) continue;
+    const Memory segment = Segment(header);
+    uintptr_t begin = PageOfAddress(segment.data());
+    const uintptr_t end = PageOfAddress(segment.data() + segment.size() + kPageBytes - 1);
+    if (PageOfAddress(fixed.data()) <= begin)
+      begin = std::max(begin, PageOfAddress(fixed.data() + fixed.size()));
+    if (begin < end) parts.emplace_back(At<char>(begin), end - begin);
+  }
+  return parts;
 }
 
 // The part that is read-only after relocation lies at the begin of a writable segment.
@@ -129,8 +195,7 @@ std::array<uintptr_t, DT_NUM> LoadedFile::DynamicTags() const {
   return tags;
 }
 
-void LoadedFile::ForEachSlot(Calls calls,
-                             const std::function<void(const char*, void**)>& take) const {
+void LoadedFile::ForEachSlot(const std::function<void(const Slot&)>& take) const {
   const auto tags = DynamicTags();
   for (const auto& [table, size] : {std::pair(DT_JMPREL, DT_PLTRELSZ), {DT_RELA, DT_RELASZ}}) {
     for (const auto& one :
@@ -138,16 +203,20 @@ void LoadedFile::ForEachSlot(Calls calls,
       const auto type = ELF64_R_TYPE(one.r_info);
       if (type != R_X86_64_JUMP_SLOT && type != R_X86_64_GLOB_DAT && type != R_X86_64_64) continue;
       const ElfW(Sym)& symbol = At<ElfW(Sym)>(tags[DT_SYMTAB])[ELF64_R_SYM(one.r_info)];
-      if (calls == Calls::kOwnToo || symbol.st_shndx == SHN_UNDEF)
-        take(At<char>(tags[DT_STRTAB]) + symbol.st_name, At<void*>(info_.dlpi_addr + one.r_offset));
+      take({.name = At<char>(tags[DT_STRTAB]) + symbol.st_name,
+            .address = At<void*>(info_.dlpi_addr + one.r_offset),
+            .is_imported = symbol.st_shndx == SHN_UNDEF,
+            .is_called = type == R_X86_64_JUMP_SLOT ||
+                         (type == R_X86_64_GLOB_DAT && ELF64_ST_TYPE(symbol.st_info) == STT_FUNC)});
     }
   }
 }
 
 std::set<std::string_view> LoadedFile::Imports() const {
   std::set<std::string_view> names;
-  ForEachSlot(Calls::kImported,
-              [&names](const char* name, void** /*slot*/) { names.insert(name); });
+  ForEachSlot([&names](const Slot& slot) {
+    if (slot.is_imported) names.insert(slot.name);
+  });
   return names;
 }
 
@@ -156,9 +225,18 @@ bool LoadedFile::HasImportWithPrefix(std::string_view begin) const {
 }
 
 void LoadedFile::Rebind(const Functions& functions, Calls calls) const {
-  ForEachSlot(calls, [&](const char* name, void** slot) {
-    if (const auto found = functions.find(name); found != functions.end())
-      Overwrite(slot, found->second);
+  ForEachSlot([&](const Slot& slot) {
+    if (calls == Calls::kImported && !slot.is_imported) return;
+    if (const auto found = functions.find(slot.name); found != functions.end())
+      Overwrite(slot.address, found->second);
+  });
+}
+
+void LoadedFile::RebindEach(const std::function<void*(const char*, void*)>& rebind) const {
+  ForEachSlot([&](const Slot& slot) {
+    if (!slot.is_called || *slot.address == nullptr) return;
+    if (void* const other = rebind(slot.name, *slot.address); other != *slot.address)
+      Overwrite(slot.address, other);
   });
 }
 
@@ -168,5 +246,24 @@ void LoadedFile::Replace(const void* function, void* other) const {
   }
 }
 
-}  // namespace fuzz
+bool IsCalledFrom(std::string_view library, std::string_view function) {
+  struct Search {
+    std::optional<LoadedFile> library;
+    std::string_view function;
+    bool found = false;
+  } search = {LoadedFile::Named(library), function};
+  const auto visit = [](_Unwind_Context* frame, void* given) {
+    Search& state = *static_cast<Search*>(given);
+    const void* const call = At<char>(_Unwind_GetIP(frame) - 1);
+    Dl_info symbol = {};
+    state.found = state.library->Contains(call) && dladdr(call, &symbol) != 0 &&
+                  symbol.dli_sname != nullptr &&
+                  std::string_view(symbol.dli_sname).starts_with(state.function);
+    return state.found ? _URC_END_OF_STACK : _URC_NO_REASON;
+  };
+  if (search.library) _Unwind_Backtrace(visit, &search);
+  return search.found;
+}
+
+}  // namespace elf
 }  // namespace cmapsim

@@ -1,12 +1,12 @@
-// Finds in the program's own file (/proc/self/exe), or in one of its libraries, what
-// the dynamic linker does not know.
+// Reads a loaded file from the disk, to find the symbols and sections that the dynamic linker does
+// not know.
 //
-//   const OwnFile file;
+//   const FileSymbols file(LoadedFile::Program());
 //   const std::span<char> code = file.Function("BeginWork");          // where it is loaded
 //   const std::span<char> counters = file.Section("__sancov_cntrs");  // empty: it has none
 #pragma once
 
-#include <link.h>
+#include <elf.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -15,18 +15,19 @@
 #include <string_view>
 #include <vector>
 
-namespace cmapsim {
-inline namespace preload {
+#include "sim/runtime/elf/loaded_file.h"
 
-class OwnFile {
+namespace cmapsim {
+inline namespace elf {
+
+class FileSymbols {
  public:
   using Filter = std::function<bool(std::string_view name)>;
 
-  OwnFile();
-  explicit OwnFile(const link_map* loaded);
-  ~OwnFile();
-  OwnFile(const OwnFile&) = delete;
-  OwnFile& operator=(const OwnFile&) = delete;
+  explicit FileSymbols(const LoadedFile& loaded);
+  ~FileSymbols();
+  FileSymbols(const FileSymbols&) = delete;
+  FileSymbols& operator=(const FileSymbols&) = delete;
 
   // Also finds functions that are not exported, unless the program is stripped.
   [[nodiscard]] std::span<char> Function(std::string_view name) const;
@@ -53,5 +54,5 @@ class OwnFile {
 // Overwrites the machine code at `at` with `bytes`, although its pages are write-protected.
 void WriteCode(char* at, std::string_view bytes);
 
-}  // namespace preload
+}  // namespace elf
 }  // namespace cmapsim

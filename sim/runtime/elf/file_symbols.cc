@@ -1,9 +1,9 @@
-#include "sim/preload/facts/own_file.h"
+#include "sim/runtime/elf/file_symbols.h"
 
-#include <dlfcn.h>
 #include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <cstdlib>
@@ -12,19 +12,19 @@
 
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
-#include "sim/injection/counted/real_calls.h"
 
 namespace cmapsim {
-inline namespace preload {
+inline namespace elf {
 namespace {
 
-std::string PathOf(const link_map& loaded) {
-  const std::string name = loaded.l_name;
+std::string PathOf(const LoadedFile& loaded) {
+  const std::string name = loaded.path();
   if (name.empty()) return "/proc/self/exe";
   if (name[0] == '/') return name;
   // Find the path in /proc/self/maps, because the program may have changed its working directory.
+  // AbsolutePath calls dlopen, which is not safe while the dynamic linker loads another file.
   const std::string maps = ReadWhole("/proc/self/maps").value_or("");
-  const auto inside = reinterpret_cast<uintptr_t>(loaded.l_ld);
+  const auto inside = reinterpret_cast<uintptr_t>(loaded.headers());
   for (const std::string_view line : SplitAt(maps, '\n')) {
     const size_t path = line.find('/');
     char* dash = nullptr;
@@ -37,47 +37,44 @@ std::string PathOf(const link_map& loaded) {
 
 }  // namespace
 
-OwnFile::OwnFile() : OwnFile(static_cast<const link_map*>(dlopen(nullptr, RTLD_LAZY))) {}
-
-OwnFile::OwnFile(const link_map* loaded) {
-  if (loaded == nullptr) return;
-  const int fd = Real().openat(AT_FDCWD, PathOf(*loaded).c_str(), O_RDONLY | O_CLOEXEC);
+// These are raw system calls, so that neither a sanitizer nor the program intercepts them.
+FileSymbols::FileSymbols(const LoadedFile& loaded) : base_(loaded.base()) {
+  const long fd = syscall(SYS_openat, AT_FDCWD, PathOf(loaded).c_str(), O_RDONLY | O_CLOEXEC);
   struct stat status = {};
-  if (fd < 0 || Real().fstat(fd, &status) != 0) return;
+  if (fd < 0 || syscall(SYS_newfstatat, fd, "", &status, AT_EMPTY_PATH) != 0) return;
   size_ = static_cast<size_t>(status.st_size);
-  void* const file = Real().mmap(nullptr, size_, PROT_READ, MAP_PRIVATE, fd, 0);
-  Real().close(fd);
-  if (file == MAP_FAILED) return;
-  file_ = static_cast<const char*>(file);
-  base_ = loaded->l_addr;
+  const long file = syscall(SYS_mmap, nullptr, size_, long{PROT_READ}, long{MAP_PRIVATE}, fd, 0L);
+  syscall(SYS_close, fd);
+  // NOLINTNEXTLINE(performance-no-int-to-ptr)
+  if (file != -1) file_ = reinterpret_cast<const char*>(file);
 }
 
-OwnFile::~OwnFile() {
-  if (file_ != nullptr) Real().munmap(const_cast<char*>(file_), size_);
+FileSymbols::~FileSymbols() {
+  if (file_ != nullptr) syscall(SYS_munmap, file_, size_);
 }
 
-std::span<const Elf64_Shdr> OwnFile::Sections() const {
+std::span<const Elf64_Shdr> FileSymbols::Sections() const {
   if (file_ == nullptr) return {};
   const auto& head = *reinterpret_cast<const Elf64_Ehdr*>(file_);
   if (head.e_shoff + uint64_t{head.e_shnum} * sizeof(Elf64_Shdr) > size_) return {};
   return {reinterpret_cast<const Elf64_Shdr*>(file_ + head.e_shoff), head.e_shnum};
 }
 
-std::span<char> OwnFile::Loaded(uint64_t address, uint64_t size) const {
+std::span<char> FileSymbols::Loaded(uint64_t address, uint64_t size) const {
   return {reinterpret_cast<char*>(base_ + address), size};
 }
 
-std::span<char> OwnFile::Function(std::string_view name) const {
+std::span<char> FileSymbols::Function(std::string_view name) const {
   const auto found = Functions([name](std::string_view each) { return each == name; });
   return found.empty() ? std::span<char>() : found.front();
 }
 
-std::span<char> OwnFile::Variable(std::string_view begin) const {
+std::span<char> FileSymbols::Variable(std::string_view begin) const {
   const auto found = Symbols(STT_OBJECT, [begin](auto each) { return each.starts_with(begin); });
   return found.empty() ? std::span<char>() : found.front();
 }
 
-std::vector<std::span<char>> OwnFile::Symbols(int type, const Filter& is_wanted) const {
+std::vector<std::span<char>> FileSymbols::Symbols(int type, const Filter& is_wanted) const {
   std::vector<std::span<char>> found;
   const auto sections = Sections();
   for (const Elf64_Shdr& section : sections) {
@@ -94,7 +91,7 @@ std::vector<std::span<char>> OwnFile::Symbols(int type, const Filter& is_wanted)
   return found;
 }
 
-std::span<char> OwnFile::Section(std::string_view name) const {
+std::span<char> FileSymbols::Section(std::string_view name) const {
   const auto sections = Sections();
   if (sections.empty()) return {};
   const size_t of_names = reinterpret_cast<const Elf64_Ehdr*>(file_)->e_shstrndx;
@@ -115,5 +112,5 @@ void WriteCode(char* at, std::string_view bytes) {
   mprotect(page, size, PROT_READ | PROT_EXEC);
 }
 
-}  // namespace preload
+}  // namespace elf
 }  // namespace cmapsim
