@@ -12,6 +12,7 @@ cc_component(
         "//conformance/report",
         "//sim/plan/fairness",
         "//sim/runtime/calls:handles",
+        "//sim/runtime/defects",
     ],
 )
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/runtime/calls/handle_record.h"
-#include "testing/fuzz/loaded_file.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace fuzz {

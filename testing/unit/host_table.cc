@@ -18,6 +18,7 @@
 #include "sim/world/corosync/setup.h"
 #include "sim/world/sandbox/processes.h"
 #include "testing/unit/body.h"
+#include "testing/unit/engines/avoided_defects.h"
 #include "testing/unit/engines/hosted_body.h"
 #include "testing/unit/engines/property_case.h"
 #include "testing/unit/engines/test_engine.h"
@@ -70,6 +71,7 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
     Body::Current()->Fail("", 0, "cmapsim_run: tests cannot be nested");
   }
   ReserveStandardDescriptors();  // the program may have closed them since its start
+  AvoidLibraryDefects();
   BodyEnd end = kRun(body, context);
   WriteTraceIfAsked(name, end.trace);
   Result().Fill(std::move(end));

@@ -11,9 +11,10 @@
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/runtime/calls/traced_handles.h"
+#include "sim/runtime/report/failure_report.h"
+#include "sim/runtime/report/plan_record.h"
 #include "sim/world/memory/memory_limit.h"
 #include "testing/unit/engines/body_process.h"
-#include "testing/unit/trace_excerpt.h"
 
 namespace cmapsim {
 inline namespace unit {
@@ -102,7 +103,7 @@ void TestResult::AddEnding() {
       has_finished || (ending->kind == EndingKind::kExit && !SanitizerReportsIn(errors).empty());
   message += is_by_sanitizer ? "A sanitizer reported an error."
                              : MeaningOfEnding(*ending) + ": " + std::string(ending->words);
-  for (const std::string& place : end_.places) message += "\n  in " + place;
+  for (const std::string& place : end_.places) message += "\n  " + place;
   for (const std::string& line : end_.stuck_threads) message += "\n  " + line;
   end_.reports.push_back({CMAPSIM_FAILED, "", 0, std::move(message)});
 }
@@ -124,7 +125,8 @@ void TestResult::Fill(BodyEnd end) {
   if (view_.passed == 0) {
     if (const std::string closed = SentenceOnClosedHandle(end_.trace); !closed.empty())
       end_.reports.back().message += "\n" + closed;
-    end_.reports.back().message += "\n" + TraceExcerpt(end_.trace, end_.notes[CMAPSIM_NOTE_STEPS]);
+    const auto [plan, beyond_plan] = PlanOfRecord(end_.notes[CMAPSIM_NOTE_STEPS], end_.trace);
+    end_.reports.back().message += "\n" + FailureReport(end_.trace, plan, beyond_plan);
   }
   for (const Report& report : end_.reports) {
     failures_.push_back({report.kind, report.file.c_str(), report.line, report.message.c_str()});

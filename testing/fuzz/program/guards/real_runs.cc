@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "sim/host/calls/real_calls.h"
+#include "sim/runtime/elf/loaded_file.h"
 #include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/cluster_names.h"
-#include "testing/fuzz/loaded_file.h"
 #include "testing/fuzz/refusal.h"
 
 namespace cmapsim {
