@@ -13,6 +13,8 @@ exports_files([
     "cmapsim-config.cmake",
     "cmapsim-config-version.cmake.in",
     "cmapsim-fuzz.pc.in",
+    "sanitizer_hook.c",
+    "sanitizer_hook.h",
 ])
 
 # Tests of clients of CMAP, each in a world: docs/guides/client_tests.md.
@@ -24,11 +26,16 @@ alias(
 # Has the name of the installed library: libcmapsim_test.a, with cmapsim.pc.
 cc_library(
     name = "cmapsim_test",
-    srcs = ["client.c"],
+    srcs = [
+        "client.c",
+        "sanitizer_hook.c",
+        "sanitizer_hook.h",
+    ],
     # They are listed here so that dependents may include them under clang's layering check too.
     hdrs = ["//testing/include:header_files"],
     data = ["//tools:cmapsim"],
     linkopts = ["-ldl"],
+    linkstatic = 1,  # for sanitizer_hook.c
     deps = [
         "//sim/world/nesting",
         "//testing/include:headers",
@@ -49,6 +56,8 @@ cc_library(
     name = "cmapsim_fuzz",
     srcs = [
         "fuzz.c",
+        "sanitizer_hook.c",
+        "sanitizer_hook.h",
         "//testing/fuzz:libcmapsim_fuzz_host.so",
     ],
     hdrs = ["//testing/include:header_files"],

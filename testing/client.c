@@ -20,6 +20,7 @@
 #include <unistd.h>
 
 #include "sim/world/nesting/nesting.h"
+#include "testing/sanitizer_hook.h"
 #include "testing/unit/host_table.h"
 
 /* `cmapsim run` knows test programs by this section (conformance/programs/runner/program_kind.cc). */
@@ -217,6 +218,7 @@ __attribute__((constructor(101))) static void begin(int argc, char** argv) {
   }
   pass_environment_to_parent();
   g_program.argv = argv;
+  cmapsim_on_sanitizer_output = (void (*)(const char*))dlsym(RTLD_DEFAULT, CMAPSIM_SANITIZER_SYMBOL);
   g_host->prepare_sanitizers(&g_program);
   if (&cmapsim_has_properties != NULL) g_host->prepare_cases(argv);
   /* Keeps the section through --gc-sections. */

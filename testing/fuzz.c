@@ -1,8 +1,14 @@
 /* The part of cmapsim/fuzz.h that is linked into the program itself. The sanitizers have weak
  * definitions of these hooks there, which would win over those of a shared library. */
+#define _GNU_SOURCE
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/auxv.h>
+#include <unistd.h>
 
 #include "testing/fuzz/host.h"
+#include "testing/sanitizer_hook.h"
 
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target) {
   cmapsim_fuzz_input_1(data, size, target);
@@ -23,6 +29,24 @@ __attribute__((weak)) size_t LLVMFuzzerCustomMutator(uint8_t* data, size_t size,
   return cmapsim_fuzz_mutate_1(data, size, most, seed, LLVMFuzzerMutate);
 }
 
+/* With these options, AddressSanitizer would continue after a report, outside the simulation, or
+ * exit with 0. It reads its options only at the start, so the program is executed again. */
+__attribute__((constructor(101))) static void make_reports_fatal(int argc, char** argv) {
+  static const char* const harmful[] = {"halt_on_error=0", "halt_on_error=false",
+                                        "halt_on_error=no", "exitcode=0"};
+  static const char forced[] = ":halt_on_error=1:exitcode=1";
+  const char* const options = getenv("ASAN_OPTIONS");
+  if (argc == 0 || options == NULL || strstr(options, forced) != NULL) return;
+  for (size_t i = 0; i < sizeof harmful / sizeof *harmful; ++i) {
+    char* changed = NULL;
+    if (strstr(options, harmful[i]) == NULL) continue;
+    if (asprintf(&changed, "ASAN_OPTIONS=%s%s", options, forced) > 0 && putenv(changed) == 0)
+      execv((const char*)getauxval(AT_EXECFN), argv); /* NOLINT(performance-no-int-to-ptr) */
+    perror("cmapsim: cannot restart the fuzzer to change ASAN_OPTIONS");
+    _exit(2);
+  }
+}
+
 /* NOLINTBEGIN(bugprone-reserved-identifier): the sanitizers choose the names */
 
 void __asan_on_error(void) { cmapsim_fuzz_report_1("AddressSanitizer's report follows"); }
@@ -37,7 +61,8 @@ void __sanitizer_report_error_summary(const char* summary) {
   cmapsim_fuzz_summary_1(summary, death_callback_of_libfuzzer);
 }
 
-void __sanitizer_on_print(const char* text) { cmapsim_fuzz_printed_1(text); }
+/* Links the hook that calls cmapsim_fuzz_printed_1. */
+__attribute__((used)) static const void* const g_hook = &cmapsim_on_sanitizer_output;
 
 __attribute__((weak)) void __ubsan_get_current_report_data(const char** kind, const char** message,
                                                            const char** file, unsigned* line,

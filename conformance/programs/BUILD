@@ -11,6 +11,7 @@ cc_component(
     deps = [
         "//conformance/report",
         "//sim/plan/fairness",
+        "//sim/runtime/sanitizers",
     ],
 )
 

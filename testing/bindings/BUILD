@@ -11,7 +11,11 @@ exports_files(["pytest_cmapsim.py"])
 # It is not installed beside libcmapsim_test.a, where -lcmapsim_test would prefer it.
 cc_binary(
     name = "libcmapsim_test.so",
-    srcs = ["//testing:client.c"],
+    srcs = [
+        "//testing:client.c",
+        "//testing:sanitizer_hook.c",
+        "//testing:sanitizer_hook.h",
+    ],
     linkopts = [
         "-ldl",
         "-Wl,-soname,libcmapsim_test.so",

@@ -37,6 +37,7 @@ cc_binary(
         "//sim/plan/fairness",
         "//sim/preload:guest",
         "//sim/preload:program_calls",
+        "//sim/runtime/sanitizers",
         "//sim/world/stuck",
         "//testing/include:headers",
     ],

@@ -65,6 +65,7 @@ void StoreRunResult(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   end.ending = std::move(ended->ending);
   end.trace = std::move(ended->trace);
   end.status = ended->status;
+  end.sanitizer_reports = SanitizerReportsIn(SanitizerOutputIn(ended->notes));
 }
 
 BodyEnd RunForked(Reports& reports, const BodyPlan& plan, void (*body)(void*), void* context) {

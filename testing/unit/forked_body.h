@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/plan/ending/run_ending.h"
+#include "sim/runtime/sanitizers/reports.h"
 #include "testing/unit/reports.h"
 
 namespace cmapsim {
@@ -21,12 +22,14 @@ struct BodyEnd {
   RunEnding ending;
   std::string trace;  // with its ending
   std::string errors;
+  std::vector<SanitizerReport> sanitizer_reports;
   int status = 0;  // of its process, as from wait(2)
   std::vector<Report> reports;
   Notes notes;
   std::vector<std::string> places;         // where it crashed, the innermost function first
   std::vector<std::string> stuck_threads;  // lines with their stacks, at a deadlock, hang or spin
   bool has_copy = false;                   // Reports::MarkChildReturnedFromBody
+  bool is_refused = false;                 // Reports::MarkRefused
 };
 
 [[nodiscard]] BodyEnd RunBody(void (*body)(void* context), void* context);

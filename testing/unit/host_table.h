@@ -12,6 +12,8 @@
 #include "testing/include/cmapsim/test.h"
 
 #define CMAPSIM_HOST_SYMBOL "cmapsim_host_1"
+/* A function that takes the text that a sanitizer prints. */
+#define CMAPSIM_SANITIZER_SYMBOL "cmapsim_take_sanitizer_output"
 /* The last release that has changed the structs below, or those of cmapsim/test.h: 0.16.0. */
 #define CMAPSIM_HOST_VERSION 1600
 

@@ -15,6 +15,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_set>
+#include <utility>
 
 #include "sim/core/error_or.h"
 #include "sim/core/process/files.h"
@@ -49,19 +50,14 @@ void ExecuteWithOptions(const char* variable, const std::string& options) {
   execv(reinterpret_cast<const char*>(getauxval(AT_EXECFN)), g_program->argv);
 }
 
-// UBSan -------------------------------------------------------------------------------------------
+// The hook ----------------------------------------------------------------------------------------
 
-// A report in a log file is not on standard error, so only the exit status can fail its test.
-void HaltUbsanIfItLogs() {
-  const std::string options = OptionsIn("UBSAN_OPTIONS");
-  const std::string all = options + OptionsIn("ASAN_OPTIONS") + OptionsIn("TSAN_OPTIONS");
-  if (all.find("log_path=") == all.npos || options.find("halt_on_error=") != options.npos ||
-      dlsym(RTLD_DEFAULT, "__ubsan_handle_add_overflow") == nullptr) {
-    return;
-  }
-  ExecuteWithOptions("UBSAN_OPTIONS", "halt_on_error=1:" + options);
-  RefuseTests(SystemError("cannot restart the program to set UBSAN_OPTIONS").value());
-}
+// In memory that the process of a body shares with the test program.
+struct HookedOutput {
+  size_t size;
+  std::array<char, 256 << 10> text;
+};
+HookedOutput* g_hooked_output = nullptr;
 
 // ThreadSanitizer ---------------------------------------------------------------------------------
 
@@ -158,7 +154,6 @@ void OnFree(const volatile void* block) {
 
 void PrepareSanitizers(const cmapsim_program* program) {
   g_program = program;
-  HaltUbsanIfItLogs();
   if (program->lsan_check == nullptr && program->tsan_acquire == nullptr) return;
   if (FileWith(dlsym(RTLD_DEFAULT, "malloc")).dli_fbase == FileWith(&kPlainProgram).dli_fbase) {
     RefuseTests(
@@ -169,6 +164,21 @@ void PrepareSanitizers(const cmapsim_program* program) {
 }
 
 bool HasThreadSanitizer() { return g_program->tsan_acquire != nullptr; }
+
+bool HookSanitizerOutput() {
+  void* const memory = mmap(nullptr, sizeof(HookedOutput), PROT_READ | PROT_WRITE,
+                            MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  if (memory == MAP_FAILED) return false;
+  g_hooked_output = static_cast<HookedOutput*>(memory);
+  reinterpret_cast<void (*)(const char*)>(dlsym(RTLD_DEFAULT, "__sanitizer_on_print"))("\n");
+  return !TakeHookedOutput().empty();
+}
+
+std::string TakeHookedOutput() {
+  // Check the size, because a faulty body may overwrite it.
+  const size_t size = std::exchange(g_hooked_output->size, 0);
+  return {g_hooked_output->text.data(), std::min(size, g_hooked_output->text.size())};
+}
 
 void WatchAllocations() {
   if (g_program->lsan_check == nullptr) return;
@@ -206,3 +216,16 @@ void SynchronizeTestThread() {
 
 }  // namespace unit
 }  // namespace cmapsim
+
+// The program's hook calls this (testing/sanitizer_hook.c).
+extern "C" [[gnu::visibility("default")]] void cmapsim_take_sanitizer_output(const char* text) {
+  cmapsim::HookedOutput* const output = cmapsim::g_hooked_output;
+  while (output != nullptr && *text != '\0' && output->size < output->text.size())
+    output->text[output->size++] = *text++;
+}
+
+// For a runtime that only a library of the program loads: the program then exports no hook.
+// NOLINTNEXTLINE(bugprone-reserved-identifier): the sanitizers choose the name
+extern "C" [[gnu::visibility("default")]] void __sanitizer_on_print(const char* text) {
+  cmapsim_take_sanitizer_output(text);
+}

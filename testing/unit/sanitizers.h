@@ -3,9 +3,9 @@
 //   PrepareSanitizers(program);     // once, before main
 //   WatchAllocations();             // in the body's process, before the body
 //   ExitThroughSanitizers(HasLeakedMemory() ? kLeakStatus : 0);
-//
-// A body that has returned, and whose process exits with an error, has a sanitizer's report.
 #pragma once
+
+#include <string>
 
 #include "testing/unit/host_table.h"
 
@@ -17,6 +17,12 @@ inline constexpr int kLeakStatus = 23;  // as LeakSanitizer's own
 // Refuses a sanitizer that would miss defects. It may execute the program again.
 void PrepareSanitizers(const cmapsim_program* program);
 [[nodiscard]] bool HasThreadSanitizer();
+
+// On the virtual host, where no kernel collects their reports, the sanitizers' hook does. Call this
+// once, in the test program. Returns false if another definition hides cmapsim's hook.
+[[nodiscard]] bool HookSanitizerOutput();
+// Returns what sanitizers have printed since the last call, also in forked processes.
+std::string TakeHookedOutput();
 
 void WatchAllocations();
 // Whether LeakSanitizer has found a leak. It has then printed its report.

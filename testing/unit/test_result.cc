@@ -1,10 +1,10 @@
 #include "testing/unit/test_result.h"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "sim/core/lists.h"
-#include "sim/core/match/ubsan.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"
@@ -48,26 +48,20 @@ std::string MeaningOfEnding(const TraceEnding& ending) {
   return {};
 }
 
-// The body's output from the first report of a sanitizer on. Empty: there is none.
-std::string_view SanitizerReportsIn(std::string_view errors) {
-  for (std::string_view rest = errors; !rest.empty(); errors = rest) {
-    const std::string_view line = TakeTo(rest, "\n");
-    const bool is_headline = line.starts_with("WARNING: ") || line.find("==ERROR: ") != line.npos;
-    if ((is_headline && line.find("Sanitizer: ") != line.npos) || HasUbsanReport(line))
-      return errors;
+// The text in which a sanitizer or an assertion explains what is wrong.
+std::string ExplanationOf(const BodyEnd& end) {
+  std::string text;
+  for (const SanitizerReport& report : end.sanitizer_reports) text += report.text;
+  const std::string& errors = end.errors;
+  if (text.empty()) {
+    text = errors.substr(errors.size() - std::min(errors.size(), kMostShownErrors));
+  } else if (const size_t at = errors.find(text.substr(0, text.find('\n'))); at != errors.npos) {
+    // Standard error also has the later messages, such as that of a failed assertion.
+    if (errors.size() - at > text.size()) text = errors.substr(at);
   }
-  return {};
-}
-
-// The part of the body's output in which a sanitizer or an assertion explains what is wrong.
-std::string_view ExplanationIn(std::string_view errors) {
-  if (const std::string_view reports = SanitizerReportsIn(errors); !reports.empty()) {
-    errors = reports.substr(0, kMostShownOfSanitizer);
-  } else if (errors.size() > kMostShownErrors) {
-    errors.remove_prefix(errors.size() - kMostShownErrors);
-  }
-  while (errors.ends_with('\n')) errors.remove_suffix(1);
-  return errors;
+  text.resize(std::min(text.size(), kMostShownOfSanitizer));
+  while (text.ends_with('\n')) text.pop_back();
+  return text;
 }
 
 std::string MessageWithLocation(const Report& report) {
@@ -77,21 +71,19 @@ std::string MessageWithLocation(const Report& report) {
 
 }  // namespace
 
-bool HasSanitizerReport(std::string_view errors) { return !SanitizerReportsIn(errors).empty(); }
-
 void TestResult::AddEnding() {
   const auto ending = EndingOf(end_.trace);
   if (!ending) return;
   const bool has_finished = ending->kind == EndingKind::kFinished;
+  const bool has_report = !end_.sanitizer_reports.empty();
   // The status is 0 after a report of a child process, or of a sanitizer that recovers like UBSan.
-  if (has_finished && end_.status == 0 && SanitizerReportsIn(end_.errors).empty()) return;
+  if (has_finished && end_.status == 0 && !has_report) return;
   const bool skipped = !end_.reports.empty() && end_.reports.back().kind == CMAPSIM_SKIPPED;
-  if (skipped && ending->detail == kLongjmp) return;
-  const std::string errors = std::exchange(end_.errors, {});
-  std::string message(ExplanationIn(errors));
+  if (skipped && ending->detail == kLongjmp && !has_report) return;
+  std::string message = ExplanationOf(end_);
+  end_.errors.clear();
   if (!message.empty()) message += '\n';
-  const bool is_by_sanitizer =
-      has_finished || (ending->kind == EndingKind::kExit && !SanitizerReportsIn(errors).empty());
+  const bool is_by_sanitizer = has_finished || (ending->kind == EndingKind::kExit && has_report);
   message += is_by_sanitizer ? "A sanitizer reported an error."
                              : MeaningOfEnding(*ending) + ": " + std::string(ending->words);
   for (const std::string& place : end_.places) message += "\n  in " + place;

@@ -9,7 +9,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "testing/include/cmapsim/test.h"
@@ -18,9 +17,6 @@
 
 namespace cmapsim {
 inline namespace unit {
-
-// Whether a body's standard error has the report of a sanitizer.
-[[nodiscard]] bool HasSanitizerReport(std::string_view errors);
 
 class TestResult {
  public:

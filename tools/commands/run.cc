@@ -21,6 +21,7 @@
 #include "sim/plan/plan.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/runtime/sanitizers/reports.h"
 #include "sim/world/environment.h"
 #include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/isolation/isolation.h"
@@ -172,8 +173,11 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
   for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
   }
-  const int status =
-      options.pass_status ? ExitStatusOfProgram(run, bounds) : StatusOfEnding(run, bounds);
+  // The report itself may be in a log file, and the program may have continued after it.
+  const std::vector<SanitizerReport> reports = SanitizerReportsIn(SanitizerOutputIn(run.notes));
+  if (!reports.empty()) Inform("cmapsim: a sanitizer reports " + reports.front().summary);
+  const int verdict = reports.empty() ? StatusOfEnding(run, bounds) : kFinding;
+  const int status = options.pass_status ? ExitStatusOfProgram(run, bounds) : verdict;
   PlanReview review = ReviewPlan(
       plan, run.trace, PlanUseForProgram(world.spec.corosync),
       bounds.until_by == TimeBoundSource::kUser ? std::optional(bounds.until_ns) : std::nullopt);

@@ -18,7 +18,7 @@ constexpr size_t kMostReportLines = 100;
 
 // "==7==ERROR: AddressSanitizer: heap-use-after-free on address ..." has "heap-use-after-free".
 std::string KindIn(std::string_view line) {
-  if (line.find("LeakSanitizer") != line.npos) return "leak";
+  if (BeginsLeakReport(line)) return "leak";
   std::string_view kind = line.substr(line.find(kSanitizer) + kSanitizer.size());
   for (const std::string_view end : {" on ", " (", ":"}) kind = kind.substr(0, kind.find(end));
   return WordForId(kind);
@@ -57,12 +57,8 @@ std::optional<SanitizerFinding> SanitizerLines::TakeLine(TimeAndNode where,
                             "UndefinedBehaviorSanitizer: " + text,
                             {}};
   }
-  const size_t name = text.find(kSanitizer);
-  for (const std::string_view head : {"ERROR: ", "WARNING: "}) {
-    const size_t at = text.find(head);
-    if (name == text.npos || at > name || text.find(' ', at + head.size()) < name) continue;
-    open_ = {where, KindIn(text), text.substr(at + head.size()), {text}};
-  }
+  if (const std::string_view headline = SanitizerHeadlineIn(text); !headline.empty())
+    open_ = {where, KindIn(text), std::string(headline), {text}};
   return std::nullopt;
 }
 

@@ -50,12 +50,9 @@ bool IsBlockOfConnection(const MemoryLeak& leak) {
 }
 
 // A process whose environment lacks LSAN_OPTIONS prints its report itself.
-std::string_view PrintedSummaryOfLeaks(std::string_view errors) {
-  while (!errors.empty()) {
-    const std::string_view line = TakeTo(errors, "\n");
-    if (line.starts_with("SUMMARY: ") && line.find(" leaked in ") != line.npos) return line;
-  }
-  return {};
+std::string PrintedSummaryOfLeaks(const ProgramOutcome& run) {
+  const auto found = std::ranges::find_if(run.sanitizer_reports, &SanitizerReport::is_leak);
+  return found == run.sanitizer_reports.end() ? "" : "SUMMARY: " + found->summary;
 }
 
 }  // namespace
@@ -76,11 +73,10 @@ MaybeFinding JudgeLeaks(const Baseline& baseline, const ProgramOutcome& run) {
     finding.library = "leak of a block allocated by " + places.front();
     if (!of_library) of_library = finding;
   }
-  const std::string_view printed = PrintedSummaryOfLeaks(run.errors);
-  if (!run.leaks.empty() || printed.empty() || !PrintedSummaryOfLeaks(baseline.run.errors).empty())
+  const std::string printed = PrintedSummaryOfLeaks(run);
+  if (!run.leaks.empty() || printed.empty() || !PrintedSummaryOfLeaks(baseline.run).empty())
     return of_library;
-  return ProgramFinding{FindingKind::kLeaks,
-                        "the program prints " + QuotedLine(std::string(printed))};
+  return ProgramFinding{FindingKind::kLeaks, "the program prints " + QuotedLine(printed)};
 }
 
 MaybeFinding JudgeDroppedEvent(const Baseline& baseline, const Trial& trial,

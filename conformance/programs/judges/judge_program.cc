@@ -534,11 +534,12 @@ MaybeFinding JudgeProgram(const Baseline& baseline, const Trial& trial, const Pr
     return ProgramFinding{FindingKind::kCrash, "corosync itself failed with " + run.corosync_failed,
                           "corosync"};
   }
-  if (std::string report = SanitizerReport(run.errors); !report.empty()) {
-    ProgramFinding finding = {FindingKind::kCrash, "a sanitizer reports " + report, report};
+  if (const SanitizerReport* const report = SanitizerErrorOf(run, baseline.run)) {
+    ProgramFinding finding = {FindingKind::kCrash, "a sanitizer reports " + report->summary,
+                              report->summary};
     ProgramOutcome crashed = run;
-    crashed.where = StackOfReport(run);
-    if (SiteOf(crashed.where).in_library || (crashed.where.empty() && IsReportOfSignal(report)))
+    crashed.where = StackOfReport(*report, run);
+    if (SiteOf(crashed.where).in_library || (crashed.where.empty() && IsReportOfSignal(*report)))
       finding.library = LibraryFault(baseline, trial, crashed, finding.kind);
     return finding;
   }

@@ -10,7 +10,6 @@
 #include "conformance/programs/runs/subject.h"
 #include "conformance/programs/trials/disturbance.h"
 #include "sim/core/lists.h"
-#include "sim/core/match/ubsan.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/line.h"
 
@@ -50,18 +49,15 @@ std::string FrameInReport(std::string_view line) {
 
 }  // namespace
 
-std::string SanitizerReport(std::string_view errors) {
-  constexpr std::string_view kSummary = "SUMMARY: ";
-  constexpr std::string_view kRuntimeError = ": runtime error: ";
-  if (errors.find(kSummary) == errors.npos && errors.find(kRuntimeError) == errors.npos) return {};
-  for (const std::string& line : SplitLines(errors)) {
-    if (line.find(kRuntimeError) != line.npos && HasUbsanReport(line)) return line;
-    if (line.starts_with(kSummary) && line.find("Sanitizer: ") != line.npos &&
-        line.find(" leaked in ") == line.npos) {
-      return line.substr(kSummary.size());
-    }
+const SanitizerReport* SanitizerErrorOf(const ProgramOutcome& run, const ProgramOutcome& usual) {
+  const SanitizerReport* first = nullptr;
+  for (const SanitizerReport& report : run.sanitizer_reports) {
+    if (report.is_leak) continue;
+    if (std::ranges::count(usual.sanitizer_reports, report.summary, &SanitizerReport::summary) == 0)
+      return &report;
+    if (first == nullptr) first = &report;
   }
-  return {};
+  return first;
 }
 
 MaybeFinding JudgeCallback(const Baseline& baseline, const Trial& trial,
@@ -120,15 +116,16 @@ MaybeFinding JudgeTraceback(const Baseline& baseline, const ProgramOutcome& run,
                         "traceback"};
 }
 
-bool IsReportOfSignal(std::string_view report) {
+bool IsReportOfSignal(const SanitizerReport& report) {
   constexpr std::array<std::string_view, 5> kSignals = {"SEGV", "BUS", "FPE", "ILL", "ABRT"};
-  TakeWord(report);
-  return std::ranges::count(kSignals, TakeWord(report)) > 0;
+  std::string_view words = report.summary;
+  TakeWord(words);
+  return std::ranges::count(kSignals, TakeWord(words)) > 0;
 }
 
-std::string StackOfReport(const ProgramOutcome& run) {
+std::string StackOfReport(const SanitizerReport& report, const ProgramOutcome& run) {
   std::string stack;
-  for (const std::string& text : SplitLines(run.errors)) {
+  for (const std::string& text : SplitLines(report.text)) {
     const std::string_view line = Trimmed(text);
     const bool is_frame = text.starts_with(' ') && line.starts_with('#');
     if (!is_frame && !stack.empty()) break;

@@ -290,11 +290,12 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
     const auto control = ControlRunOf(plan, runner);  // `control_runs_` keeps the run alive
     return control ? &control->run : nullptr;
   };
+  const SanitizerReport* const report = SanitizerErrorOf(run, baseline_.run);
   // A defect of the libraries does not count, so report a broken expectation in its place, unless
   // the defect has prevented the program from ending.
   const auto or_expected = [&](MaybeFinding found) {
     const bool exits =
-        run.ending.kind == EndingKind::kExit && !IsReportOfSignal(SanitizerReport(run.errors));
+        run.ending.kind == EndingKind::kExit && (report == nullptr || !IsReportOfSignal(*report));
     const bool ends = exits || run.ending == baseline_.run.ending;
     if (found) BlameTool(trial, run, *found);
     if (found && (found->library.empty() || !ends)) return found;
@@ -303,7 +304,7 @@ MaybeFinding ProgramJudge::FindAny(const Trial& trial, const ProgramOutcome& run
   };
   if (IsOtherStart(trial)) return JudgeOtherStart(baseline_, trial, run);
   // The rules below would take a sanitizer's report and status for the program's own error report.
-  if (!SanitizerReport(run.errors).empty()) return or_expected(JudgeProgram(baseline_, trial, run));
+  if (report != nullptr) return or_expected(JudgeProgram(baseline_, trial, run));
   if (auto finding = JudgeLongRefusal(trial, run)) return finding;
   if (auto finding = JudgeHarmfulChange(baseline_, trial, run)) return finding;
   if (IsSlowCallback(trial)) return or_expected(JudgeSlowCallback(baseline_, trial, run));

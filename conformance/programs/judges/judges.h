@@ -124,16 +124,16 @@ void BlameSharedHandle(const Baseline& baseline, const Trial& trial, const Progr
 
 // --- judge_reports.cc: what a program or its runtime prints about errors
 
-// Returns the report of a sanitizer of gcc or clang, such as "AddressSanitizer: heap-use-after-free
-// client.c:12:5 in main". Empty: there is none. After a report the program ends with an error
-// status, or goes on. Both look as if the program had reported an error itself. JudgeLeaks judges
-// leaks.
-[[nodiscard]] std::string SanitizerReport(std::string_view errors);
-// Tells whether the report (SanitizerReport) only tells of a signal that would have ended the
-// program anyway. Even a build for coverage has the runtime that prints such reports.
-[[nodiscard]] bool IsReportOfSignal(std::string_view report);
-// Returns the call stack of the run's first sanitizer report, in the form of ProgramOutcome::where.
-[[nodiscard]] std::string StackOfReport(const ProgramOutcome& run);
+// Returns the run's first sanitizer report that the run `usual` does not have, or else its first
+// one. Null: there is none. After a report the program ends with an error status, or goes on. Both
+// look as if the program had reported an error itself. JudgeLeaks judges leaks.
+[[nodiscard]] const SanitizerReport* SanitizerErrorOf(const ProgramOutcome& run,
+                                                      const ProgramOutcome& usual = {});
+// Tells whether the report only tells of a signal that would have ended the program anyway. Even a
+// build for coverage has the runtime that prints such reports.
+[[nodiscard]] bool IsReportOfSignal(const SanitizerReport& report);
+// Returns the call stack of a report of this run, in the form of ProgramOutcome::where.
+[[nodiscard]] std::string StackOfReport(const SanitizerReport& report, const ProgramOutcome& run);
 
 // Finds a script whose callback ends with an exception. ctypes and cffi print it, and go on, so
 // that the script loses the change.

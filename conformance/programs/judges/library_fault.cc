@@ -303,8 +303,8 @@ void BlameTool(const Trial& trial, const ProgramOutcome& run, ProgramFinding& fi
 }
 
 bool DamagedMemory(const Baseline& baseline, const ProgramOutcome& run) {
-  if (const std::string report = SanitizerReport(run.errors); !report.empty())
-    return !IsReportOfSignal(report);
+  if (const SanitizerReport* const report = SanitizerErrorOf(run, baseline.run))
+    return !IsReportOfSignal(*report);
   const auto said = MissingLines(CountLines(run.errors, baseline.ignored), baseline.errors);
   return std::ranges::any_of(
       said, [&](const std::string& line) { return baseline.words.Says(Topic::kCorruption, line); });

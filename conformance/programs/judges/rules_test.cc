@@ -191,6 +191,8 @@ class Story : public ProgramRunner {
     } else if (word == "ends") {
       run.ending = rest;
       run.outcome.end_ns = at_ns;
+    } else if (word == "sanitizer") {  // a line that a sanitizer has written
+      run.notes += fmt::format("sanitizer {}\r\n", rest);
     } else if (word == "summary") {
       run.summary = rest;
     } else if (word == "leaks") {  // frames such as "app:main"

@@ -321,7 +321,7 @@ class BaselineMaker {
 
   [[nodiscard]] bool IsFailedRun(const ProgramOutcome& run) const {
     return !WhyUnfit(run, exits()).empty() || !EndsItself(run) || HangsInCallback(run) ||
-           !TracebackIn(run).empty() || !SanitizerReport(run.errors).empty();
+           !TracebackIn(run).empty() || SanitizerErrorOf(run) != nullptr;
   }
 
   // Runs a plan to which changes and then a signal were added, behind its `given` steps. Leaves out

@@ -125,6 +125,7 @@ std::vector<FirstKey> KeysAtEnd(const ProgramOutcome& run) {
 void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
   std::map<std::string, std::string> removed;
   bool has_crashed = false;
+  outcome.sanitizer_reports = SanitizerReportsIn(SanitizerOutputIn(notes));
   while (!notes.empty()) {
     std::string_view line = TakeTo(notes, "\n");
     const std::string_view word = TakeWord(line);
@@ -142,6 +143,9 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
       AddIfNew(std::string(line), outcome.told);
     } else if (word == "lacks") {
       outcome.lacking_call = line;
+    } else if (word == "allocator") {
+      const std::string program(TakeWord(line));
+      outcome.own_allocators.push_back({program, line == "first"});
     } else if (word == "systemd") {
       outcome.seeks_systemd = true;
     } else if (word == "misused") {

@@ -19,6 +19,7 @@
 #include "sim/plan/ending/run_ending.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/plan.h"
+#include "sim/runtime/sanitizers/reports.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -56,6 +57,12 @@ struct HandleMisuse {
   std::string sentence;
 };
 
+// A program that defines malloc itself, so that no allocation fault can be injected into it.
+struct OwnAllocator {
+  std::string program;
+  bool is_first = false;  // it runs in the first process
+};
+
 // All that was observed in one run of a program: its ending, output, trace, files and final map.
 struct ProgramOutcome {
   RunEnding ending;
@@ -87,6 +94,8 @@ struct ProgramOutcome {
   std::string lacking_call;             // the first of its system calls that a world lacks
   bool seeks_systemd = false;           // one of its processes has looked for systemd
   std::vector<HandleMisuse> misuses;
+  std::vector<SanitizerReport> sanitizer_reports;
+  std::vector<OwnAllocator> own_allocators;
   std::string corosync_failed;    // how the real corosync has ended by itself: "SIGSEGV"
   std::vector<std::string> told;  // what the world could not do for the program
   int crashed = 0;                // in a world: the signal by which a process has crashed first

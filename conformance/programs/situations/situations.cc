@@ -3,6 +3,7 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/programs/judges/judge_program.h"
 #include "conformance/programs/judges/judges.h"
 #include "conformance/programs/trials/steps.h"
 #include "conformance/programs/trials/trials.h"
@@ -56,6 +57,9 @@ std::vector<ProgramFinding> FindingsOfBaseline(const Baseline& baseline) {
     findings.push_back({FindingKind::kNoEnd, "the program keeps running after " +
                                                  LastSignalName(baseline.plan) +
                                                  ", even without faults"});
+  }
+  if (SanitizerErrorOf(baseline.run) != nullptr) {
+    if (auto report = JudgeProgram(baseline, {}, baseline.run)) findings.push_back(*report);
   }
   if (auto uncaught = JudgeUncaught({}, baseline.run, " even without faults"))
     findings.push_back(std::move(*uncaught));

@@ -1,13 +1,43 @@
-// Recognises the reports of UBSan. The kernel uses this too, so it needs no library.
+// Recognises the first line of a sanitizer's report. This is the only matcher for such reports. The
+// kernel uses it too, so it needs no library.
 #pragma once
 
+#include <initializer_list>
 #include <string_view>
 
 namespace cmapsim {
 inline namespace core {
 
-// Whether the text has "PLACE: runtime error: ". PLACE is "a.c:7:3", "(/bin/app+0x12ab)" or
-// "<unknown>". A program's own message may have the same words after its name or the time.
+// A world's note with the bytes of one write of a sanitizer, in which newlines are replaced.
+inline constexpr std::string_view kSanitizerNote = "sanitizer ";
+inline constexpr char kNewlineInSanitizerNote = '\r';
+
+// Returns "AddressSanitizer: SEGV ..." for "==7==ERROR: AddressSanitizer: SEGV ...". Empty: the
+// line begins no report, or one of UBSan, which names no tool.
+[[nodiscard]] constexpr std::string_view SanitizerHeadlineIn(std::string_view line) {
+  for (const std::string_view head : {"ERROR: ", "WARNING: "}) {
+    const size_t at = line.find(head);
+    if (at == line.npos) continue;
+    const std::string_view rest = line.substr(at + head.size());
+    if (rest.substr(0, rest.find(' ')).ends_with("Sanitizer:")) return rest;
+  }
+  return {};
+}
+
+// For a line that a sanitizer has written, with or without colours. A sanitizer opens its
+// `log_path` at the first report, and exits with only a message if it cannot.
+[[nodiscard]] constexpr bool BeginsSanitizerReport(std::string_view line) {
+  return line.find("runtime error: ") != line.npos || !SanitizerHeadlineIn(line).empty() ||
+         line.starts_with("ERROR: Can't open file: ");
+}
+
+[[nodiscard]] constexpr bool BeginsLeakReport(std::string_view line) {
+  return SanitizerHeadlineIn(line).starts_with("LeakSanitizer");
+}
+
+// For a log that a program shares with its sanitizer, such as a daemon's: whether the text has
+// "PLACE: runtime error: ". PLACE is "a.c:7:3", "(/bin/app+0x12ab)" or "<unknown>". A program's own
+// message may have the same words after its name or the time.
 [[nodiscard]] constexpr bool HasUbsanReport(std::string_view text) {
   constexpr std::string_view kWords = ": runtime error: ";
   constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ+";

@@ -42,7 +42,7 @@ std::string SuppressionsOption() {
 
 // The options in this process's variable override the usual ones.
 std::string SanitizerVariable(const std::string& name, const std::string& usual) {
-  return name + "=" + usual + ":" + OwnVariable(name.c_str()) + ":log_path=stderr";
+  return name + "=" + usual + ":" + OwnVariable(name.c_str()) + ":log_path=stderr:color=never";
 }
 
 }  // namespace
@@ -88,14 +88,13 @@ bool HasCoverageCounters(const std::string& file) {
 std::vector<std::string> SanitizerReportIn(std::string_view log) {
   std::vector<std::string> lines;
   while (!log.empty()) {
-    std::string_view line = Trimmed(TakeTo(log, "\n"));
+    const std::string_view line = Trimmed(TakeTo(log, "\n"));
     if (!lines.empty() && line.empty()) break;
-    if (const size_t name = line.find("ERROR: AddressSanitizer: "); name != line.npos) {
-      line.remove_prefix(name);
-    } else if (lines.empty() && !HasUbsanReport(line)) {
-      continue;
+    if (const auto headline = SanitizerHeadlineIn(line); headline.starts_with("AddressSanitizer")) {
+      lines.push_back("ERROR: " + std::string(headline));
+    } else if (!lines.empty() || HasUbsanReport(line)) {
+      lines.emplace_back(line);
     }
-    lines.emplace_back(line);
   }
   return lines;
 }

@@ -10,7 +10,6 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/core/match/ubsan.h"
 #include "sim/world/kernel/closing.h"
 #include "sim/world/kernel/scheduler.h"
 #include "sim/world/kernel/signals.h"
@@ -160,16 +159,18 @@ void StopBeforeExit(int status) {
     StopFor(StopReason::kFailure, Own().index);
 }
 
-void StopAfterOutput(int fd, std::string_view bytes) {
+void StopAfterOutput(std::string_view bytes) {
   const StopRequest& request = TheStops().request;
   const auto has = [&](std::string_view text) {
     return std::search(bytes.begin(), bytes.end(), text.begin(), text.end()) != bytes.end();
   };
   if (request.Has(StopReason::kOutput) && Me().of_program && has(request.text.view()))
     StopFor(StopReason::kOutput, Own().index);
-  if (fd != 2 || !request.Has(StopReason::kCrash) || has_reported || Me().runs_init) return;
-  has_reported = has("Sanitizer: ") || HasUbsanReport(bytes);
-  if (has_reported) StopAtSignal(0, /*was_sent=*/false);
+}
+
+void StopAtSanitizerReport() {
+  if (TheStops().request.Has(StopReason::kCrash) && !std::exchange(has_reported, true))
+    StopAtSignal(0, /*was_sent=*/false);
 }
 
 void StopForRelease(int pid) {

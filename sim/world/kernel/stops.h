@@ -39,8 +39,10 @@ void StopIfSpinning();
 // Stops just before the calling process exits with `status`, as from wait: for kExit, and for
 // kFailure if that applies. cmapsim's own processes do not stop.
 void StopBeforeExit(int status);
-// Stops after a write of `bytes` to `fd`, if they have the requested text or a sanitizer's report.
-void StopAfterOutput(int fd, std::string_view bytes);
+// Stops after a write of `bytes`, if they have the requested text.
+void StopAfterOutput(std::string_view bytes);
+// Stops as at a crash, for the first report of a sanitizer in this process.
+void StopAtSanitizerReport();
 // Call when the process `pid` ends or is about to. Stops only if a debugger is attached to it.
 void StopForRelease(int pid);
 

@@ -32,7 +32,6 @@
 #include "testing/unit/engines/host_engine.h"
 #include "testing/unit/refusal.h"
 #include "testing/unit/sanitizers.h"
-#include "testing/unit/test_result.h"
 
 namespace cmapsim {
 inline namespace unit {
@@ -58,6 +57,8 @@ ErrorOr<HostEngine*> MakeHostEngine() {
   if (std::string why = WhyOnlyWorlds(); !why.empty()) return Error(std::move(why));
   const auto make = reinterpret_cast<HostEngine* (*)()>(dlsym(RTLD_DEFAULT, kHostEngineFunction));
   if (make == nullptr) return Error("the property was loaded after the program had started");
+  if (!HookSanitizerOutput())
+    return Error("the sanitizer does not call cmapsim's hook for reports");
   HostEngine* const engine = make();
   if (engine == nullptr) RefuseTests(SystemError("cannot allocate memory for the trace").value());
   // Build the parser's tables now, or each case would build them again.
@@ -184,6 +185,7 @@ ErrorOr<BodyEnd> RunHosted(void (*body)(void* context), void* context, std::stri
   if (HasHighDescriptor()) return Error("the program has an open file descriptor above 63");
   SharedReports reports;
   engine.Clear();
+  TakeHookedOutput();
   PrepareCoverage();
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
   const pid_t child = fork();
@@ -200,10 +202,11 @@ ErrorOr<BodyEnd> RunHosted(void (*body)(void* context), void* context, std::stri
   TEMP_FAILURE_RETRY(waitpid(child, &end.status, 0));
   if (!engine.InternalError().empty()) RefuseTests(std::string(engine.InternalError()));
   end.errors = errors.Read();
+  end.sanitizer_reports = SanitizerReportsIn(TakeHookedOutput());
   end.trace = TraceWithEnding(engine, end.status);
   end.ending = RunEnding::Parse(EndingOf(end.trace)->words);
   // A sanitizer's report stands, even if the sanitizer has then made a call that was refused.
-  if (!HasSanitizerReport(end.errors)) {
+  if (end.sanitizer_reports.empty()) {
     if (!engine.Lacking().empty())
       return Error("a case needed a feature that the virtual host does not provide: " +
                    std::string(engine.Lacking()));

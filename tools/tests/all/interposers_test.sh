@@ -26,7 +26,7 @@ refuses() {
   # The check knows each function of C that the file exports.
   [[ $file == *.so ]] || return 0
   local exported
-  exported=$(nm -D --defined-only "$file" | awk '$2 == "T" && $3 !~ /^(_Z|__wrap_|cmapsim_|_init$|_fini$)/' | wc -l)
+  exported=$(nm -D --defined-only "$file" | awk '$2 == "T" && $3 !~ /^(_Z|__wrap_|__sanitizer_|cmapsim_|_init$|_fini$)/' | wc -l)
   says "of the $exported functions"
 }
 

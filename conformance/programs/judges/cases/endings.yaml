@@ -37,21 +37,19 @@
   breaks: note corosync-failed SIGSEGV
   keeps: KILL
 - finds: 'crash [AddressSanitizer: heap-use-after-free a.c:3] a sanitizer reports'
-  given: 'READER; REFUSED; ends exit 1; says ==7==ERROR: AddressSanitizer: see below'
-  breaks: 'says SUMMARY: AddressSanitizer: heap-use-after-free a.c:3'
-  keeps: 'both says SUMMARY: AddressSanitizer: 40 byte(s) leaked in 1 allocation(s).'
+  given: 'READER; REFUSED; ends exit 1; says cannot read the limit'
+  breaks: 'sanitizer ==7==ERROR: AddressSanitizer: see below; sanitizer SUMMARY: AddressSanitizer: heap-use-after-free a.c:3'
+  keeps: 'both sanitizer ==7==ERROR: LeakSanitizer: detected memory leaks'
 - finds: 'crash [a.c:3:7: runtime error: overflow] a sanitizer reports'
   given: READER; REFUSED; prints limit 3
-  breaks: 'says a.c:3:7: runtime error: overflow'
-  keeps: ['says app: runtime error: cannot connect', 'says 12:00:05: runtime error: cannot connect']
-- finds: 'crash [<unknown>: runtime error: overflow] a sanitizer reports'
+  breaks: 'sanitizer a.c:3:7: runtime error: overflow'
+  keeps: 'says a.c:3:7: runtime error: overflow'  # the program's own log line
+- finds: 'crash [b.c:9:1: runtime error: shift] a sanitizer reports'  # behind a report of each run
   given: READER; REFUSED; prints limit 3
-  breaks: 'says <unknown>: runtime error: overflow'
-  keeps: 'says <stdin>: runtime error: cannot connect'
-- finds: 'crash [(/bin/app+0x12ab): runtime error: overflow] a sanitizer reports'
-  given: READER; REFUSED; prints limit 3
-  breaks: 'says (/bin/app+0x12ab): runtime error: overflow'
-  keeps: 'says main(): runtime error: cannot connect'
+  breaks: 'both sanitizer a.c:3:7: runtime error: overflow
+
+    sanitizer b.c:9:1: runtime error: shift'
+  keeps: 'sanitizer ==7==WARNING: AddressSanitizer failed to allocate 0x100 bytes'
 - finds: crash [traceback from level.go:7] integer divide by zero
   given: READER; REFUSED; ends exit 2
   breaks: "says panic: runtime error: integer divide by zero; says main.main(); says \t/src/level.go:7"
@@ -175,7 +173,7 @@
   keeps: both leaks libqb.so.100:qb_rb_open_2
 - finds: memory leak [] the program prints
   given: READER; REFUSED; ends exit 1
-  breaks: "says SUMMARY: AddressSanitizer: 24 byte(s) leaked in 1 allocation(s)."
+  breaks: "sanitizer ==7==ERROR: LeakSanitizer: detected memory leaks"
   keeps: COMPLAINS
 - finds: crash [] in libcmap.so.4+0x26f0 during cmap_get, called from app:main
   given: READER; NO_MEMORY; > 9 get key=app.limit; note crashed libcmap.so.4+0x26f0 app:main

@@ -38,6 +38,7 @@
 #include "sim/world/kernel/files/copies.h"
 #include "sim/world/kernel/files/file_times.h"
 #include "sim/world/kernel/files/resolve.h"
+#include "sim/world/kernel/files/sanitizer_output.h"
 #include "sim/world/kernel/network.h"
 #include "sim/world/kernel/nodes/command_events.h"
 #include "sim/world/kernel/scheduler.h"
@@ -350,8 +351,9 @@ long Write(Call& call) {
   if (result > 0 && call.number == SYS_write) {
     const std::string_view bytes(call.Pointer<const char>(1), static_cast<size_t>(result));
     if (fd == 2) RecordErrorOutput(bytes);
-    StopAfterOutput(fd, bytes);
+    StopAfterOutput(bytes);
   }
+  if (call.number == SYS_write) NoteSanitizerOutput(call, result);
   Wake(kData);
   if (fd <= 2) WakeOn(kInitNode, kData);  // the first process reads the daemons' logs
   return result;
