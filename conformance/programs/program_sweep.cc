@@ -18,6 +18,7 @@
 #include "conformance/programs/trials/moved_trials.h"
 #include "conformance/programs/trials/skipped_points.h"
 #include "conformance/programs/trials/trials.h"
+#include "conformance/programs/trials/uninjectable.h"
 #include "conformance/sweep/points.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -224,6 +225,22 @@ class ProgramSubject : public SweepSubject {
     return trials;
   }
 
+  // Says why the faults that the user has selected cannot all be injected. Empty: they can.
+  [[nodiscard]] std::string WhySelectionIsUninjectable() const {
+    const UninjectableFaults untested = UninjectableFaultsOf(baseline_.run);
+    const auto is_matched = [this](const Fault& fault) {
+      return options_.faults->Matches(FaultText(fault));
+    };
+    const auto needs_one = [&untested](const EarlierFinding& earlier) {
+      return std::ranges::any_of(earlier.trial.faults,
+                                 [&untested](const Fault& fault) { return untested.Has(fault); });
+    };
+    const bool is_named = options_.faults && std::ranges::any_of(untested.faults, is_matched);
+    if (!is_named && std::ranges::none_of(options_.again, needs_one)) return {};
+    return std::string(is_named ? "--faults" : "--again") +
+           " selects faults that cannot be injected, because " + untested.reason;
+  }
+
   // FindPlaces costs a run, and call sites matter only if points may be left out.
   [[nodiscard]] bool MayLeavePointsOut(const Occurrences& counts) const {
     return baseline_.daemon || !ClientsIn(baseline_.run.trace).empty() ||
@@ -244,6 +261,7 @@ class ProgramSubject : public SweepSubject {
     if (!options_.again.empty()) again_.emplace(options_.again, baseline_, *counts);
     std::vector<Trial> trials = TrialsMatchingGlob(all);
     if (trials.empty() && options_.faults) {
+      if (std::string why = WhySelectionIsUninjectable(); !why.empty()) return Error(why);
       std::set<std::string> texts;
       for (const Trial& trial : all) texts.insert(DisturbanceText(trial));
       const std::vector<std::string_view> known(texts.begin(), texts.end());
@@ -319,6 +337,7 @@ class ProgramSubject : public SweepSubject {
     ProgramSweepReport report = {
         swept, SortOut(std::move(confirmed)), baseline_, share_, not_in_sample_, points_of_whole_};
     report.pairs.of_one += report.of_one;
+    if (report.problem.empty()) report.problem = WhySelectionIsUninjectable();
     for (const std::string_view why : not_judged_) report.baseline.told.emplace_back(why);
     for (auto& [state, one] : degraded_) {
       if (one.run.history().failed_steps.size() <= baseline_.run.history().failed_steps.size()) {

@@ -13,6 +13,7 @@
 #include "sim/injection/counted/real_calls.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/plan/client/worker_protocol.h"
+#include "sim/preload/allocator.h"
 #include "sim/preload/facts/call_stack.h"
 #include "sim/preload/facts/crash_record.h"
 #include "sim/preload/facts/edges.h"
@@ -96,6 +97,12 @@ NamedProgram& OwnProgram() {
   return state.named[state.programs - 1];
 }
 
+void NoteOwnAllocator(const NamedProgram& program) {
+  Note("allocator ");
+  Note(program.name.data());
+  Note(IsMainProcessOfProgram() ? " first\n" : "\n");
+}
+
 // Offers the snapshot point kFunction. If the call returns in a run that begins at this snapshot,
 // that run has another plan, so the faults are read again.
 void ReachFunctionSnapshotPoint() {
@@ -137,6 +144,9 @@ void HookFunction() {
 bool IsCountedInWorld() { return getauxval(kIsCounted) == 1; }
 
 void CountCalls() {
+  // Do both before the snapshot, so that the runs of a search do not repeat them.
+  InterceptImportedAllocator();
+  const bool notes_allocator = TheProgram().takes_notes && HasOwnAllocator();
   // If the command begins with env, skip env itself and wait for the program that it starts.
   if (IsMainProcessOfProgram() && !TheAdopted().expected &&
       program_invocation_short_name != std::string_view("env")) {
@@ -156,6 +166,7 @@ void CountCalls() {
                        .faults_size = TheScenario().faults_size};
   g_world_client = &client;
   client.note_injections = &NoteInjectionsOfService;
+  if (notes_allocator) NoteOwnAllocator(client.program);
   if (TheConfig().lists_calls && TheProgram().takes_notes) client.note_place = &RecordCallSite;
   // Give each further process another seed, so that random faults hit it at other calls.
   if (!IsMainProcessOfProgram())

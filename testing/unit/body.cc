@@ -13,6 +13,7 @@
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/preload/allocator.h"
 #include "sim/world/corosync/setup.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/engines/world_engine.h"
@@ -283,9 +284,21 @@ void Body::ControlService(ServiceAction action) {
 
 // Faults and plans -------------------------------------------------------------------------------
 
+void Body::RefuseIfUninjectable(const Fault& fault) {
+  // A fault with a `process` is for another program, which may have the usual allocator.
+  const bool is_own = fault.process == ProgramName();
+  if (!Allocates(fault.call) || !is_own || fault.optional || !HasOwnAllocator()) return;
+  reports_.MarkRefused();
+  Fail("", 0,
+       "the fault " + FaultName(fault) +
+           " cannot be injected, because the program defines malloc itself, as programs with "
+           "clang's sanitizers do; build it without a sanitizer or with gcc's, or skip this test");
+}
+
 void Body::Inject(const char* function, Fault added, bool at_once) {
   const TestCall call;
   used_ = true;
+  RefuseIfUninjectable(added);
   if (engine_.Faults().size() >= kMostFaults)
     FailForMisuse(function, "too many faults; a test can have at most 4,095");
   if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
@@ -345,6 +358,7 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
     if (const auto fits = CheckPlanFor(*corosync, *plan, std::string(name)); !fits)
       FailForMisuse(function_name, fits.error());
   }
+  for (const Fault& fault : plan->faults) RefuseIfUninjectable(fault);
   const ErrorOr<bool> has_begun = engine_.BeginPlan(*plan);
   if (!has_begun) FailForMisuse(function_name, has_begun.error());
   if (!*has_begun) {

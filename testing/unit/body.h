@@ -81,6 +81,7 @@ class Body {
   // Returns when the service is not stopped.
   void AwaitService(const char* function_name);
   void NoteStepsOfPlan();
+  void RefuseIfUninjectable(const Fault& fault);
   void ReportUnreachedFaults();
   [[noreturn]] void End(std::string_view ending);
 

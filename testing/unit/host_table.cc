@@ -23,6 +23,7 @@
 #include "testing/unit/forked_body.h"
 #include "testing/unit/generated_faults.h"
 #include "testing/unit/lasting_mocks.h"
+#include "testing/unit/refusal.h"
 #include "testing/unit/sanitizers.h"
 #include "testing/unit/test_arguments.h"
 #include "testing/unit/test_result.h"
@@ -69,6 +70,8 @@ const cmapsim_result* Run(const char* name, void (*body)(void* context), void* c
     Body::Current()->Fail("", 0, "cmapsim_run: tests cannot be nested");
   }
   BodyEnd end = kRun(body, context);
+  if (end.is_refused && !end.reports.empty())
+    RefuseTests(name + (": " + end.reports.back().message));
   WriteTraceIfAsked(name, end.trace);
   Result().Fill(std::move(end));
   const std::string& errors = Result().other_errors();

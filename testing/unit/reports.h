@@ -48,6 +48,7 @@ class Reports {
   void Clear() {
     head_->size.store(0, std::memory_order_relaxed);
     head_->copy.store(false, std::memory_order_relaxed);
+    head_->is_refused = false;
     head_->plan_size = 0;
     head_->note_sizes = {};
   }
@@ -61,6 +62,9 @@ class Reports {
   // Notes that a process which the body forked has returned from the body too.
   void MarkChildReturnedFromBody() { head_->copy.store(true, std::memory_order_relaxed); }
   [[nodiscard]] bool has_copy() const { return head_->copy.load(std::memory_order_relaxed); }
+  // Notes that the test cannot be carried out. The last report says why.
+  void MarkRefused() { head_->is_refused = true; }
+  [[nodiscard]] bool is_refused() const { return head_->is_refused; }
   [[nodiscard]] bool empty() const { return head_->size.load(std::memory_order_relaxed) == 0; }
   void Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message);
   [[nodiscard]] std::vector<Report> Read() const;
@@ -75,6 +79,7 @@ class Reports {
   struct Head {
     std::atomic<uint32_t> size;  // bytes of complete records after the head
     std::atomic<bool> copy;
+    bool is_refused;
     size_t plan_size;
     std::array<size_t, kTopics> note_sizes;
   };

@@ -86,6 +86,7 @@ TESTS = {
         "//fixtures/drivers:sources",
         "//fixtures/wrong:all_stops_after_one.so",
     ],
+    "program_allocators_test": ["//fixtures/programs:others"],
     "program_costs_test": [
         "sweep/count_page_faults.py",
         "//fixtures/programs:joins_threads",
@@ -200,6 +201,7 @@ SIZES = {
     "long_input_test": "large",
     "new_library_test": "large",
     "printed_commands_test": "large",
+    "program_allocators_test": "large",
     "program_costs_test": "large",
     "program_defects_test": "large",
     "program_files_test": "large",

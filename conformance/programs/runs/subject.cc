@@ -7,6 +7,7 @@
 #include "conformance/programs/judges/expected.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/vocabulary.h"
+#include "conformance/programs/trials/uninjectable.h"
 #include "conformance/search/findings/finding.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
@@ -23,14 +24,6 @@ std::string LastLine(const ProgramOutcome& run) {
     if (!lines.empty()) return " after printing \"" + lines.back() + "\"";
   }
   return {};
-}
-
-bool HasServiceRequest(std::string_view trace) {
-  while (!trace.empty()) {
-    const TraceLine line = TakeLine(trace);
-    if (line.mark == '>' || (line.mark == '|' && line.Word(0) == "service")) return true;
-  }
-  return false;
 }
 
 std::string NoteOnRefusedService(const ProgramOutcome& run) {
@@ -66,6 +59,14 @@ std::string AdviceOnExit(const ProgramOutcome& run, const std::vector<int>& exit
 }
 
 }  // namespace
+
+bool HasServiceRequest(std::string_view trace) {
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.mark == '>' || (line.mark == '|' && line.Word(0) == "service")) return true;
+  }
+  return false;
+}
 
 std::string HowItEnds(const Plan& plan, const ProgramOutcome& run) {
   const auto has_ended_it = [&run](const Step& step) {
@@ -180,6 +181,8 @@ std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
   } else if (!HasServiceRequest(run.trace)) {
     notes.push_back(WhyUnused(run));
   }
+  if (const UninjectableFaults untested = UninjectableFaultsOf(run); !untested.faults.empty())
+    notes.push_back(untested.names + " faults were not tested, because " + untested.reason);
   return notes;
 }
 

@@ -6,12 +6,15 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "conformance/programs/runs/outcome.h"
 
 namespace cmapsim {
 inline namespace programs {
+
+[[nodiscard]] bool HasServiceRequest(std::string_view trace);
 
 // Says why the program cannot be searched, such as that it fails or hangs without any fault. Empty:
 // it can. `exits`: the expected exit statuses.
@@ -22,7 +25,8 @@ inline namespace programs {
 [[nodiscard]] std::string HangingFunctionIn(const ProgramOutcome& run);
 // Says how to sweep a program that only answers requests.
 [[nodiscard]] std::string AdviceForServers();
-// Returns notes for the user if the program needs a service that is not simulated, or uses no CMAP.
+// Returns notes for the user if the program needs a service that is not simulated, uses no CMAP, or
+// cannot get some faults.
 [[nodiscard]] std::vector<std::string> NotesAbout(const ProgramOutcome& run);
 
 // Tells whether a callback has never returned, and the program has made no call for a long time.

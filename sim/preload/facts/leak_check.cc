@@ -16,6 +16,7 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/injection/caller.h"
+#include "sim/preload/allocator.h"
 #include "sim/preload/facts/own_file.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,performance-no-int-to-ptr): null without the sanitizer
@@ -26,17 +27,10 @@ namespace cmapsim {
 inline namespace preload {
 namespace {
 
-bool HasOwnMalloc() {
-  Dl_info file = {};
-  void* loaded = nullptr;
-  return dladdr1(dlsym(RTLD_DEFAULT, "malloc"), &file, &loaded, RTLD_DL_LINKMAP) != 0 &&
-         *static_cast<link_map*>(loaded)->l_name == '\0';
-}
-
 std::string ReportOfLeaks() {
   int (*check)() = &__lsan_do_recoverable_leak_check;
   void (*report_to)(void*) = &__sanitizer_set_report_fd;
-  if (check == nullptr && HasOwnMalloc()) {  // gcc's -static-libasan exports neither function
+  if (check == nullptr && HasOwnAllocator()) {  // gcc's -static-libasan exports neither function
     const OwnFile program;
     check =
         reinterpret_cast<int (*)()>(program.Function("__lsan_do_recoverable_leak_check").data());

@@ -47,6 +47,7 @@ void SharedReports::CopyTo(BodyEnd& end) const {
   end.reports = Read();
   end.notes = ReadNotes();
   end.has_copy = has_copy();
+  end.is_refused = is_refused();
 }
 
 CapturedStream::CapturedStream() : fd_(memfd_create("cmapsim-output", MFD_CLOEXEC)) {

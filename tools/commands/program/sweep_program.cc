@@ -10,6 +10,7 @@
 
 #include "conformance/programs/program_sweep.h"
 #include "conformance/programs/report/program_results.h"
+#include "conformance/programs/trials/uninjectable.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/sweep/report.h"
 #include "sim/core/error_or.h"
@@ -167,6 +168,8 @@ ErrorOr<int> SweepProgramCommand(const SearchOptions& common, const ProgramSweep
   head += FormatSweepCounts("single faults", counts, is_sample);
   if (options.pairs) head += FormatSweepCounts("fault pairs", report->pairs, is_sample);
   for (const std::string& one : counts.not_taken) head += "not injected: " + one + "\n";
+  const std::string untested = UninjectableFaultsOf(report->baseline.run).names;
+  if (!untested.empty() && !sweep.faults) head += "not tested: " + untested + "\n";
   const std::string stopped = fmt::format("{} (after {} of {})", SearchLimits::WhyStopped(),
                                           counts.runs + report->pairs.runs,
                                           Count(counts.faults + report->pairs.faults, "run"));
