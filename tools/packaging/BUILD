@@ -58,7 +58,10 @@ filegroup(
         "//tools/bazel:repositories.bzl",
         "//tools/bazel:system.BUILD",
     ],
-    visibility = ["//testing/tools:__pkg__"],
+    visibility = [
+        "//testing/parity:__pkg__",
+        "//testing/tools:__pkg__",
+    ],
 )
 
 sh_test(
