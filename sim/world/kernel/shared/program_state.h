@@ -155,6 +155,8 @@ struct ProgramState {
   //   tracks 7 app.level                         a tracker that only the service has seen
   //   systemd                                    it has looked for systemd or systemctl
   //   misused closed 7 SENTENCE                  call 7 had a `closed` or an `unknown` handle
+  //   sanitizer TEXT                             a sanitizer wrote it (sanitizer_output.h)
+  //   allocator app first                        this program defines malloc; in the first process
   //   told SENTENCE, refused SERVICE             for the user
   size_t notes_size;
   std::array<char, kNotesCapacity> notes;
