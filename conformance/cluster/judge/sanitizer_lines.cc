@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "conformance/cluster/judge/verdicts.h"
-#include "sim/core/match/ubsan.h"
+#include "sim/core/match/sanitizer_report.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

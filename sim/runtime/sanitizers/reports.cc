@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/core/match/ubsan.h"
+#include "sim/core/match/sanitizer_report.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {

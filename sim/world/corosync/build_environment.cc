@@ -5,7 +5,7 @@
 #include <initializer_list>
 
 #include "sim/core/machine/runfiles.h"
-#include "sim/core/match/ubsan.h"
+#include "sim/core/match/sanitizer_report.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"

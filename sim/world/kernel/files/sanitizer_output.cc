@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "sim/core/match/ubsan.h"
+#include "sim/core/match/sanitizer_report.h"
 #include "sim/core/text.h"
 #include "sim/world/kernel/proc/text.h"
 #include "sim/world/kernel/scheduler.h"

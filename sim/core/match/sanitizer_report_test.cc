@@ -1,4 +1,4 @@
-#include "sim/core/match/ubsan.h"
+#include "sim/core/match/sanitizer_report.h"
 
 #include <gtest/gtest.h>
 
