@@ -13,6 +13,7 @@ cc_component(
         "//sim/plan/fairness",
         "//sim/runtime/calls:handles",
         "//sim/runtime/defects",
+        "//sim/runtime/sanitizers",
     ],
 )
 

@@ -35,6 +35,7 @@ cc_binary(
         "//sim/preload:guest",
         "//sim/preload:program_calls",
         "//sim/runtime/report",
+        "//sim/runtime/sanitizers",
         "//sim/world/stuck",
         "//testing/include:headers",
     ],

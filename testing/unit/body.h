@@ -78,6 +78,7 @@ class Body {
   void AwaitService(const char* function_name);
   // Whether the fault would crash a library in the present call, whatever the client does.
   [[nodiscard]] bool WithholdsFault(size_t index, const Fault& fault);
+  void RefuseIfUninjectable(const Fault& fault);
   void ReportUnreachedFaults();
   // Whether a longjmp(3) to this stack pointer is the client's, and leaves the body.
   [[nodiscard]] bool JumpLeavesBody(uintptr_t stack) const;

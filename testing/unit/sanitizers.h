@@ -3,8 +3,6 @@
 //   PrepareSanitizers(program);     // once, before main
 //   WatchAllocations();             // in the body's process, before the body
 //   ExitThroughSanitizers(HasLeakedMemory() ? kLeakStatus : 0);
-//
-// A body that has returned, and whose process exits with an error, has a sanitizer's report.
 #pragma once
 
 #include <string>
@@ -21,6 +19,12 @@ void PrepareSanitizers(const cmapsim_program* program);
 [[nodiscard]] bool HasThreadSanitizer();
 // The last value of the option `name` in a text such as that of ASAN_OPTIONS, or an empty string.
 [[nodiscard]] std::string SanitizerOption(const std::string& options, const std::string& name);
+
+// On the virtual host, where no kernel collects their reports, the sanitizers' hook does. Call this
+// once, in the test program. Returns false if another definition hides cmapsim's hook.
+[[nodiscard]] bool HookSanitizerOutput();
+// Returns what sanitizers have printed since the last call, also in forked processes.
+std::string TakeHookedOutput();
 
 void WatchAllocations();
 // Whether LeakSanitizer has found a leak. It has then printed its report.

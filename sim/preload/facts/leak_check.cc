@@ -16,6 +16,7 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/injection/caller.h"
+#include "sim/preload/allocator.h"
 #include "sim/runtime/elf/file_symbols.h"
 
 // NOLINTBEGIN(bugprone-reserved-identifier,performance-no-int-to-ptr): null without the sanitizer
@@ -26,12 +27,10 @@ namespace cmapsim {
 inline namespace preload {
 namespace {
 
-bool HasOwnMalloc() { return LoadedFile::Program().Contains(dlsym(RTLD_DEFAULT, "malloc")); }
-
 std::string ReportOfLeaks() {
   int (*check)() = &__lsan_do_recoverable_leak_check;
   void (*report_to)(void*) = &__sanitizer_set_report_fd;
-  if (check == nullptr && HasOwnMalloc()) {  // gcc's -static-libasan exports neither function
+  if (check == nullptr && HasOwnAllocator()) {  // gcc's -static-libasan exports neither function
     const FileSymbols program(LoadedFile::Program());
     check =
         reinterpret_cast<int (*)()>(program.Function("__lsan_do_recoverable_leak_check").data());

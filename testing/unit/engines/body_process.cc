@@ -52,6 +52,7 @@ void SharedReports::CopyTo(BodyEnd& end) const {
   for (Report& report : end.reports) report.message += SentencesOnOpeners(report.handle_notes);
   end.notes = ReadNotes();
   end.has_copy = has_copy();
+  end.is_refused = is_refused();
 }
 
 CapturedStream::CapturedStream() : fd_(memfd_create("cmapsim-output", MFD_CLOEXEC)) {

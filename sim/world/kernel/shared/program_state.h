@@ -156,6 +156,8 @@ struct ProgramState {
   //   systemd                                    it has looked for systemd or systemctl
   //   misused closed 7 SENTENCE                  call 7 had a `closed` or an `unknown` handle
   //   opened, closed, stale                      see sim/runtime/calls/handle_notes.h
+  //   sanitizer TEXT                             a sanitizer wrote it (sanitizer_output.h)
+  //   allocator app first                        this program defines malloc; in the first process
   //   told SENTENCE, refused SERVICE             for the user
   size_t notes_size;
   std::array<char, kNotesCapacity> notes;
