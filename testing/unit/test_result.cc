@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "sim/core/lists.h"
-#include "sim/core/sizes.h"
+#include "sim/core/machine/sizes.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/trace/line.h"

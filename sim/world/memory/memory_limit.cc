@@ -1,6 +1,6 @@
 #include "sim/world/memory/memory_limit.h"
 
-#include "sim/core/sizes.h"
+#include "sim/core/machine/sizes.h"
 
 namespace cmapsim {
 inline namespace world {

@@ -10,8 +10,8 @@
 #include <cstdlib>
 
 #include "sim/core/error_or.h"
+#include "sim/core/machine/sizes.h"
 #include "sim/core/process/process.h"
-#include "sim/core/sizes.h"
 #include "sim/world/memory/memory_limit.h"
 #include "testing/unit/body_leaks.h"
 #include "testing/unit/refusal.h"

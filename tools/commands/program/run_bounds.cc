@@ -2,7 +2,7 @@
 
 #include <csignal>
 
-#include "sim/core/sizes.h"
+#include "sim/core/machine/sizes.h"
 #include "sim/core/text.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/trace/ending.h"

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/core/sizes.h"
+#include "sim/core/machine/sizes.h"
 #include "tools/commands/core/exit_status.h"
 
 namespace cmapsim {

@@ -1,4 +1,4 @@
-#include "sim/core/sizes.h"
+#include "sim/core/machine/sizes.h"
 
 #include <utility>
 
