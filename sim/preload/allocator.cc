@@ -19,6 +19,7 @@
 #include "sim/injection/counted/live_client.h"
 #include "sim/plan/client/build_library.h"
 #include "sim/plan/host_calls.h"
+#include "sim/runtime/elf/loaded_file.h"
 
 namespace cmapsim {
 inline namespace preload {
@@ -157,12 +158,10 @@ void InterceptImportedAllocator() {
     if (LoadedFileAt(function) == allocator)
       g_allocator_functions[i] = reinterpret_cast<AllocatorFunction>(function);
   }
-  const link_map* file = own;
-  while (file->l_prev != nullptr) file = file->l_prev;
-  for (; file != nullptr; file = file->l_next) {
-    if (file == own || file->l_addr == getauxval(AT_BASE)) continue;
-    const bool is_runtime = file == allocator || IsSanitizerRuntime(file->l_name);
-    RebindImports(*file, is_runtime ? &WrapIfAllocatesForSanitizer : &WrapIfOfAllocator);
+  for (const LoadedFile& file : LoadedFile::All()) {
+    if (file.base() == own->l_addr || file.base() == getauxval(AT_BASE)) continue;
+    const bool is_runtime = file.base() == allocator->l_addr || IsSanitizerRuntime(file.path());
+    file.RebindEach(is_runtime ? &WrapIfAllocatesForSanitizer : &WrapIfOfAllocator);
   }
 }
 

@@ -22,7 +22,7 @@ bool HasPassed(const BodyEnd& end) {
 
 // Such a failure is real on any engine, even if it depends on addresses or on stale memory.
 bool HasCrashed(const BodyEnd& end) {
-  return end.ending.kind == EndingKind::kCrash || HasSanitizerReport(end.errors);
+  return end.ending.kind == EndingKind::kCrash || !end.sanitizer_reports.empty();
 }
 
 // The trace has a line for each pthread_create. The thread of cmapsim_after appears when it runs.
