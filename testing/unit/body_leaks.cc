@@ -11,7 +11,6 @@
 
 #include "sim/core/lists.h"
 #include "sim/core/machine/runfiles.h"
-#include "sim/core/process/process.h"
 #include "sim/core/text.h"
 #include "sim/injection/counted/real_calls.h"
 #include "sim/injection/counted/world_client.h"
@@ -91,9 +90,8 @@ const std::string& PlaceOfOpener(const std::string& frame) {
   if (!is_new) return at->second;
   const std::string printer =
       RootOfFile(PathOfTestHost(), kTestHost) + "/" + std::string(kStackPrinter);
-  const auto output = OutputOf({printer, "--first-of-user", frame}, {"LD_PRELOAD="});
   // Without a source file, the output begins with "in".
-  const std::string place(Trimmed(output.value_or(""), "\n"));
+  const std::string place = DescribeFirstFrameOfUser(printer, {frame});
   return at->second = place.starts_with("in ") ? place.substr(3) : place;
 }
 

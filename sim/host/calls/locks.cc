@@ -1,6 +1,9 @@
 // Semaphores, locks and conditions. They are the C library's own objects, but only calls that never
 // wait reach the C library. A task that would have to wait is parked until another releases it.
+#include <linux/futex.h>
+
 #include <algorithm>
+#include <atomic>
 
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/calls/exact_calls.h"
@@ -25,6 +28,34 @@ int TakeLock(VirtualHost& host, const void* lock, LibcCall id, Deadline until, T
 
 void RequireExactMutex(VirtualHost& host, const pthread_mutex_t* mutex) {
   host.RequireExact(IsExactMutex(*mutex), "a robust mutex, or one with a priority protocol");
+}
+
+// A library's tasks run on threads that do not exit, so only a fuzzer can recover such a mutex.
+bool IsRecoverable(VirtualHost& host, const pthread_mutex_t& mutex) {
+  constexpr int kRobust = 16;  // a bit of glibc
+  return (mutex.__data.__kind & kRobust) != 0 && host.code() == ClientCode::kFuzzTarget;
+}
+
+pid_t OwnerOfRobust(pthread_mutex_t* mutex) {
+  return std::atomic_ref(mutex->__data.__lock).load() & FUTEX_TID_MASK;
+}
+
+// Linux releases a robust mutex when its owner's real thread exits, soon after the task's last turn.
+bool HasExitingOwner(VirtualHost& host, pthread_mutex_t* mutex) {
+  return std::ranges::any_of(host.tasks().all(), [mutex](const auto& task) {
+    return task->finished && RealNumberOf(*task) == OwnerOfRobust(mutex);
+  });
+}
+
+int LockRobust(VirtualHost& host, pthread_mutex_t* mutex, LibcCall id, Deadline until) {
+  const auto is_free = [&] { return HasExitingOwner(host, mutex) || OwnerOfRobust(mutex) == 0; };
+  for (;;) {
+    if (const int error = TryLock(host, mutex); error != EBUSY) return error;
+    if (!until.IsValid()) return EINVAL;
+    if (host.waits().Until(until.ToVirtualTime(host), is_free, LibcCallName(id).data(),
+                           OnSignal::kResume, EndedBy::kThread) == WakeReason::kTimeout)
+      return ETIMEDOUT;
+  }
 }
 
 bool ForgetReadLock(ClientThread& task, const pthread_rwlock_t* lock) {
@@ -73,14 +104,19 @@ int Lock(VirtualHost& host, pthread_mutex_t* mutex, Deadline until) {
       until.time == nullptr ? LibcCall::pthread_mutex_lock : LibcCall::pthread_mutex_timedlock;
   ClientThread& me = host.tasks().current();
   me.locking = mutex;
-  const int error =
-      TakeLock(host, mutex, id, until, [mutex] { return Real().pthread_mutex_trylock(mutex); });
+  const auto take = [mutex] { return Real().pthread_mutex_trylock(mutex); };
+  const int error = IsRecoverable(host, *mutex) ? LockRobust(host, mutex, id, until)
+                                                : TakeLock(host, mutex, id, until, take);
   me.locking = nullptr;
   return error;
 }
 
 int TryLock(VirtualHost& host, pthread_mutex_t* mutex) {
   RequireExactMutex(host, mutex);
+  while (IsRecoverable(host, *mutex) && HasExitingOwner(host, mutex)) {
+    const HarnessScope harness;
+    Real().sched_yield();
+  }
   return Real().pthread_mutex_trylock(mutex);
 }
 
