@@ -178,6 +178,9 @@ __attribute__((weak)) const char* __tsan_default_options(void);
 __attribute__((weak)) void __msan_unpoison(const volatile void* address, size_t size);
 /* NOLINTEND(bugprone-reserved-identifier) */
 
+bool gtest_is_death_test(void) __asm__("_ZN7testing8internal16InDeathTestChildEv")
+    __attribute__((weak));
+
 static void exit_process(int status) { _exit(status); }
 
 static struct cmapsim_program g_program = {
@@ -188,6 +191,7 @@ static struct cmapsim_program g_program = {
     .tsan_acquire = __tsan_acquire,
     .tsan_release = __tsan_release,
     .tsan_default_options = __tsan_default_options,
+    .is_death_test = gtest_is_death_test,
 };
 
 /* cmapsim/rapidcheck.hpp defines it. */

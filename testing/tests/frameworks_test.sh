@@ -40,6 +40,11 @@ XML_OUTPUT_FILE='' says 1 late '[  PASSED  ] 1 test' '[  SKIPPED ] Late.Skips' '
 g++ -DOWN_NAME -Itesting/include testing/tests/frameworks/late_gtest.cc "$library" -o "$TEST_TMPDIR/own_name" || exit 1
 says 0 own_name
 
+test_case "a sanitizer's report in a death test does not fail the test"
+g++ -fsanitize=address -Itesting/include testing/tests/frameworks/expected_report.cc "$library" -o "$work/expected" \
+  -lgtest_main -lgtest || exit 1
+XML_OUTPUT_FILE='' says 1 expected 'OK ] Report.IsExpected' 'FAILED  ] Report.IsAlsoInAnotherChild'
+
 test_case "newer versions of Bazel give cmapsim's directory another name"
 for name in cmapsim+ +local_repository+other; do
   runfiles=$TEST_TMPDIR/runfiles_$name

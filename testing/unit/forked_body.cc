@@ -70,6 +70,7 @@ void StoreRunResult(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   end.trace = std::move(ended->trace);
   end.status = ended->status;
   end.sanitizer_reports = SanitizerReportsIn(SanitizerOutputIn(ended->notes));
+  RemoveReportsOfDeathTests(end.sanitizer_reports);
 }
 
 BodyEnd RunForked(Reports& reports, const BodyPlan& plan, const FileSpec& files,

@@ -29,6 +29,7 @@ struct cmapsim_program {
   void (*tsan_acquire)(void* address);
   void (*tsan_release)(void* address);
   const char* (*tsan_default_options)(void);
+  bool (*is_death_test)(void); /* of GoogleTest: whether this process is expected to die */
 };
 
 struct cmapsim_host {

@@ -58,6 +58,25 @@ struct HookedOutput {
   std::array<char, 256 << 10> text;
 };
 HookedOutput* g_hooked_output = nullptr;
+HookedOutput* g_output_of_death_tests = nullptr;
+
+// Null if there is no memory.
+HookedOutput* MapHookedOutput() {
+  void* const memory = mmap(nullptr, sizeof(HookedOutput), PROT_READ | PROT_WRITE,
+                            MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  return memory == MAP_FAILED ? nullptr : static_cast<HookedOutput*>(memory);
+}
+
+std::string TakeTextOf(HookedOutput& output) {
+  // Check the size, because a faulty body may overwrite it.
+  const size_t size = std::exchange(output.size, 0);
+  return {output.text.data(), std::min(size, output.text.size())};
+}
+
+HookedOutput* OutputOfThisProcess() {
+  const bool is_death_test = g_output_of_death_tests != nullptr && g_program->is_death_test();
+  return is_death_test ? g_output_of_death_tests : g_hooked_output;
+}
 
 // ThreadSanitizer ---------------------------------------------------------------------------------
 
@@ -146,6 +165,7 @@ void OnFree(const volatile void* block) {
 
 void PrepareSanitizers(const cmapsim_program* program) {
   g_program = program;
+  if (program->is_death_test != nullptr) g_output_of_death_tests = MapHookedOutput();
   if (program->lsan_check == nullptr && program->tsan_acquire == nullptr) return;
   if (FileWith(dlsym(RTLD_DEFAULT, "malloc")).dli_fbase == FileWith(&kPlainProgram).dli_fbase) {
     RefuseTests(
@@ -170,18 +190,20 @@ std::string SanitizerOption(const std::string& options, const std::string& name)
 }
 
 bool HookSanitizerOutput() {
-  void* const memory = mmap(nullptr, sizeof(HookedOutput), PROT_READ | PROT_WRITE,
-                            MAP_SHARED | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (memory == MAP_FAILED) return false;
-  g_hooked_output = static_cast<HookedOutput*>(memory);
+  g_hooked_output = MapHookedOutput();
+  if (g_hooked_output == nullptr) return false;
   reinterpret_cast<void (*)(const char*)>(dlsym(RTLD_DEFAULT, "__sanitizer_on_print"))("\n");
   return !TakeHookedOutput().empty();
 }
 
-std::string TakeHookedOutput() {
-  // Check the size, because a faulty body may overwrite it.
-  const size_t size = std::exchange(g_hooked_output->size, 0);
-  return {g_hooked_output->text.data(), std::min(size, g_hooked_output->text.size())};
+std::string TakeHookedOutput() { return TakeTextOf(*g_hooked_output); }
+
+void RemoveReportsOfDeathTests(std::vector<SanitizerReport>& reports) {
+  if (g_output_of_death_tests == nullptr) return;
+  for (const SanitizerReport& expected : SanitizerReportsIn(TakeTextOf(*g_output_of_death_tests))) {
+    const auto same = std::ranges::find(reports, expected.summary, &SanitizerReport::summary);
+    if (same != reports.end()) reports.erase(same);
+  }
 }
 
 void WatchAllocations() {
@@ -223,7 +245,7 @@ void SynchronizeTestThread() {
 
 // The program's hook calls this (testing/sanitizer_hook.c).
 extern "C" [[gnu::visibility("default")]] void cmapsim_take_sanitizer_output(const char* text) {
-  cmapsim::HookedOutput* const output = cmapsim::g_hooked_output;
+  cmapsim::HookedOutput* const output = cmapsim::OutputOfThisProcess();
   while (output != nullptr && *text != '\0' && output->size < output->text.size())
     output->text[output->size++] = *text++;
 }

@@ -6,7 +6,9 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "sim/runtime/sanitizers/reports.h"
 #include "testing/unit/host_table.h"
 
 namespace cmapsim {
@@ -25,6 +27,8 @@ void PrepareSanitizers(const cmapsim_program* program);
 [[nodiscard]] bool HookSanitizerOutput();
 // Returns what sanitizers have printed since the last call, also in forked processes.
 std::string TakeHookedOutput();
+// A death test of GoogleTest may expect a report. Call this after each test in a world.
+void RemoveReportsOfDeathTests(std::vector<SanitizerReport>& reports);
 
 void WatchAllocations();
 // Whether LeakSanitizer has found a leak. It has then printed its report.
