@@ -23,7 +23,6 @@
 #include "sim/world/kernel/network/readiness.h"
 #include "sim/world/kernel/proc/process_table.h"
 #include "sim/world/kernel/scheduler.h"
-#include "sim/world/kernel/signals.h"
 #include "sim/world/kernel/syscall.h"
 
 namespace cmapsim {
@@ -73,9 +72,6 @@ long RepeatPollingUntil(const Call& call, uint32_t awaits, Nanos deadline, Look 
     if (idle && !outside) ExpectWakeup(*idle);
     if (WaitInterrupted(call, outside ? awaits | kOutside : awaits, deadline, false)) return -EINTR;
   }
-  // Even without a wait, ppoll and pselect take a signal that only their own mask lets in.
-  const bool is_epoll = call.number == SYS_epoll_pwait || call.number == SYS_epoll_pwait2;
-  if (!waits && call.has_own_mask && !is_epoll && TakeSignals(call).ran) return -EINTR;
   if (!waits) ChargeEmptyPoll();
   return 0;
 }

@@ -301,8 +301,6 @@ void MaskWithoutWait() {
   raise(SIGUSR1);
   epoll_event event = {};
   Print("epoll_pwait", epoll_pwait(epoll_create1(0), &event, 1, 0, &none));
-  const timespec at_once = {};
-  Print("ppoll", ppoll(nullptr, 0, &at_once, &none));
   sigprocmask(SIG_UNBLOCK, &one, nullptr);
 }
 
