@@ -31,8 +31,9 @@ inline constexpr char kNewlineInSanitizerNote = '\r';
          line.starts_with("ERROR: Can't open file: ");
 }
 
+// LeakSanitizer on its own also reports crashes, as in "LeakSanitizer: SEGV".
 [[nodiscard]] constexpr bool BeginsLeakReport(std::string_view line) {
-  return SanitizerHeadlineIn(line).starts_with("LeakSanitizer");
+  return SanitizerHeadlineIn(line).starts_with("LeakSanitizer: detected memory leaks");
 }
 
 // For a log that a program shares with its sanitizer, such as a daemon's: whether the text has

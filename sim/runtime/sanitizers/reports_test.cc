@@ -38,6 +38,12 @@ TEST(SanitizerReports, AreSummarisedByTheirFirstLineIfTheSummaryIsSwitchedOff) {
                    "leak AddressSanitizer: 8 byte(s) leaked in 1 allocation(s)."}));
 }
 
+TEST(SanitizerReports, OfACrashUnderLeakSanitizerAreNoLeaks) {
+  EXPECT_EQ(SummariesIn("==7==ERROR: LeakSanitizer: SEGV on unknown address 0x0\n"
+                        "SUMMARY: LeakSanitizer: SEGV in main\n"),
+            Texts{"LeakSanitizer: SEGV in main"});
+}
+
 TEST(SanitizerReports, IncludeOneThatCouldNotBeWrittenToItsLog) {
   EXPECT_EQ(SummariesIn("ERROR: Can't open file: logs/ubsan.7 (reason: 2)\n").size(), 1U);
 }

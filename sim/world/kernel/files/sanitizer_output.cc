@@ -84,7 +84,8 @@ void AppendSanitizerNote(std::string_view bytes) {
 
 void NoteSanitizerOutput(const Call& call, long result) {
   constexpr size_t kLongestPlace = 4200;  // a path with its line and column
-  const bool is_lost = result == -EBADF || result == -ENOSPC || result == -EPIPE;
+  // The program may have closed standard error, or reused its number.
+  const bool is_lost = result < 0 && result != -EFAULT && result != -EINTR;
   if ((result <= 0 && !is_lost) || call.arguments[1] < kPage || Me().runs_init) return;
   const std::string_view bytes(call.Pointer<const char>(1),
                                is_lost ? call.arguments[2] : static_cast<size_t>(result));
