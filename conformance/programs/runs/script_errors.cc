@@ -41,13 +41,30 @@ constexpr std::string_view kFrameOfNode = "    at ";
 constexpr std::string_view kPanicOfGo = "panic: runtime error: ";
 constexpr std::string_view kPanicOfRust = " panicked at ";
 // The beginnings of the messages of Rust's checks of bounds and of arithmetic.
-constexpr auto kErrorsOfRust = std::to_array<std::string_view>(
-    {"index out of bounds: ", "range start index ", "range end index ", "slice index starts at ",
-     "byte index ", "start byte index ", "end byte index ", "begin <= end (", "begin > end (",
-     "insertion index (is ", "removal index (is ", "swap_remove index (is ",
-     "`at` split index (is ", "Out of bounds access", "attempt to divide by zero",
-     "attempt to calculate the remainder with a divisor of zero", "overflow when adding duration",
-     "overflow when subtracting duration", "overflow when multiplying duration"});
+constexpr auto kErrorsOfRust =
+    std::to_array<std::string_view>({"index out of bounds: ",
+                                     "range start index ",
+                                     "range end index ",
+                                     "slice index starts at ",
+                                     "byte index ",
+                                     "start byte index ",
+                                     "end byte index ",
+                                     "begin <= end (",
+                                     "begin > end (",
+                                     "insertion index (is ",
+                                     "removal index (is ",
+                                     "swap_remove index (is ",
+                                     "`at` split index (is ",
+                                     "Out of bounds access",
+                                     "attempt to divide by zero",
+                                     "attempt to calculate the remainder with a divisor of zero",
+                                     "overflow when adding duration",
+                                     "overflow when subtracting duration",
+                                     "overflow when multiplying duration",
+                                     "assertion failed: mid <= self.len()",
+                                     "mid > len",
+                                     "source slice length (",
+                                     "copy_from_slice: source slice length ("});
 
 // As TakeTo, but the separator is a whole text.
 std::string_view TakeBefore(std::string_view& text, std::string_view separator) {

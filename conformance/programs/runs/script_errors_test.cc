@@ -86,7 +86,8 @@ TEST(ScriptErrors, OfRustAreFailedChecksOfBoundsAndArithmetic) {
   const ProgramOutcome run = RunThatExitsWith(101);
   for (const std::string message :
        {"index out of bounds: the len is 1 but the index is 1", "attempt to subtract with overflow",
-        "range end index 9 out of range for slice of length 2", "attempt to divide by zero"}) {
+        "range end index 9 out of range for slice of length 2", "attempt to divide by zero",
+        "mid > len"}) {
     EXPECT_EQ(Uncaught("thread 'main' panicked at '" + message + "', src/a.rs:8:20\n", run),
               "a.rs:8 " + message);
     EXPECT_EQ(Uncaught("thread 'main' (7) panicked at src/a.rs:8:20:\n" + message + "\n", run),
