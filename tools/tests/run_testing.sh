@@ -70,7 +70,8 @@ terminate_after() { # TEXT COMMAND...
 
 # A search prints these lines only if it takes long, so no test may see them.
 without_progress() { # FILE
-  LC_ALL=C sed -i -E -e '/^[[:alnum:]][[:alnum:], ._-]* \.\.\.$/d' -e '/^(sweep|fuzz) .*: runs [0-9].*; reached /d' \
+  LC_ALL=C sed -i -E -e '/^Building /b' -e '/^[[:alnum:]][[:alnum:], ._-]* \.\.\.$/d' \
+    -e '/^(sweep|fuzz) .*: runs [0-9].*; reached /d' \
     -e '/^[^:]+: [0-9]+ of [0-9]+ cases?(, [0-9]+ (per second|s left|findings?))*$/d' "$1"
 }
 
