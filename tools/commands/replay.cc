@@ -31,6 +31,7 @@
 #include "tools/commands/program/corosync_options.h"
 #include "tools/commands/program/find_program.h"
 #include "tools/commands/program/run_bounds.h"
+#include "tools/commands/program/run_verdict.h"
 #include "tools/commands/replay_judge.h"
 
 namespace cmapsim {
@@ -120,7 +121,8 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   if (!debugged) return Error(debugged.error());
   PrintPlanNotes(options.run.plan, *plan, ended->trace, PlanUseForProgram(*corosync));
   for (const std::string& note : ended->told) Inform("cmapsim: note: " + note);
-  Replayed run = {.trace = {}, .status = StatusOfEnding(*ended, *bounds)};
+  const RunVerdict verdict = VerdictOnRun(*ended, *bounds, StackOfCrash(*ended));
+  Replayed run = {.trace = {}, .status = verdict.status};
   for (std::string_view rest = ended->trace; !rest.empty();) {
     const TraceLine line = TakeLine(rest);
     if (line.mark != '|' || options.level != "api") run.trace.append(line.text) += '\n';
@@ -128,6 +130,11 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   if (ended->corosync_failed) {
     run.status = kProblem;
     run.message = "corosync itself failed during the run; see the messages above";
+  } else if (!verdict.unjudged.empty()) {
+    run.status = kProblem;
+    run.message = verdict.unjudged;
+  } else if (!verdict.report.empty()) {
+    run.message = options.run.plan + ": " + verdict.report;
   } else if (run.status != kConforms && options.expect.empty()) {
     run.message = options.run.plan + ": the run ended with " + ended->ending.text +
                   "; `cmapsim run --plan` shows the details";

@@ -21,8 +21,6 @@
 #include "sim/plan/plan.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/runtime/defects/library_defects.h"
-#include "sim/runtime/sanitizers/reports.h"
 #include "sim/world/environment.h"
 #include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/isolation/isolation.h"
@@ -42,6 +40,7 @@
 #include "tools/commands/program/handle_remarks.h"
 #include "tools/commands/program/plan_notes.h"
 #include "tools/commands/program/run_bounds.h"
+#include "tools/commands/program/run_verdict.h"
 #include "tools/commands/program/test_program.h"
 #include "tools/commands/program/world_log.h"
 #include "tools/commands/service_companion.h"
@@ -94,27 +93,6 @@ class RunWatch final : public CrashKeeper<CallStack> {
   const bool may_idle_;  // such an end is no finding, so its stacks are not read
   std::vector<std::string> threads_;
 };
-
-// Returns the stack of the run's crash. It prefers `seen`, which the watcher has read, because
-// RunResult::frames has nothing for a child or a static program.
-CallStack StackOfCrash(const RunResult& run, const CallStack& seen) {
-  if (run.crash == 0 && run.ending.kind != EndingKind::kCrash) return {};
-  return seen.frames.empty() ? StackOf(run.frames) : seen;
-}
-
-// Returns the known defect of a library that has ended the run, or null.
-const LibraryDefect* DefectBehindEnding(const RunResult& run, const CallStack& crash) {
-  ProgramOutcome outcome;
-  ReadNotes(run.notes, /*end_ns=*/-1, outcome);
-  const auto place = std::ranges::find_if_not(crash.frames, &IsRuntimeFrame);
-  for (const DefectId id : outcome.library_defects) {
-    const LibraryDefect& defect = RowOf(id);
-    const bool crashes_there =
-        place != crash.frames.end() && BaseNameOf(place->module).starts_with(defect.library);
-    if (defect.effect == DefectEffect::kSpin || crashes_there) return &defect;
-  }
-  return nullptr;
-}
 
 ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
   std::vector<std::string> variables;
@@ -194,11 +172,9 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
   for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
   }
-  // The report itself may be in a log file, and the program may have continued after it.
-  const std::vector<SanitizerReport> reports = SanitizerReportsIn(SanitizerOutputIn(run.notes));
-  if (!reports.empty()) Inform("cmapsim: a sanitizer reports " + reports.front().summary);
-  const int verdict = reports.empty() ? StatusOfEnding(run, bounds) : kFinding;
-  const int status = options.pass_status ? ExitStatusOfProgram(run, bounds) : verdict;
+  const RunVerdict verdict = VerdictOnRun(run, bounds, crash);
+  if (!verdict.report.empty()) Inform("cmapsim: " + verdict.report);
+  const int status = options.pass_status ? ExitStatusOfProgram(run, bounds) : verdict.status;
   PlanReview review = ReviewPlan(
       plan, run.trace, PlanUseForProgram(world.spec.corosync),
       bounds.until_by == TimeBoundSource::kUser ? std::optional(bounds.until_ns) : std::nullopt);
@@ -219,10 +195,7 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
                     "`optional: true`");
   }
   const bool has_finding = status == kFinding && !options.pass_status;
-  if (const LibraryDefect* const defect = has_finding ? DefectBehindEnding(run, crash) : nullptr) {
-    return FailWith("the program cannot be judged, because a library has a known defect: " +
-                    std::string(defect->text));
-  }
+  if (has_finding && !verdict.unjudged.empty()) return FailWith(verdict.unjudged);
   if (options.strict && !notes.empty() && !has_finding) {
     return FailWith("--strict: exiting with status 2 because of the notes above");
   }

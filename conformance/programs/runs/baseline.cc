@@ -314,7 +314,10 @@ class BaselineMaker {
   std::string StacksOfFailure(const Baseline& baseline) {
     const EndingKind kind = baseline.run.ending.kind;
     const bool has_crash = kind == EndingKind::kCrash || baseline.run.crashed != 0;
-    if (kind == EndingKind::kExit && !has_crash) return {};
+    if (kind == EndingKind::kExit && !has_crash) {
+      const SanitizerReport* const report = SanitizerErrorOf(baseline.run);
+      return report == nullptr ? "" : "\n" + report->text;
+    }
     const RunStacks stacks = runner_.Locate(baseline.plan, {});
     std::string text;
     if (kind != EndingKind::kExit && kind != EndingKind::kCrash) {

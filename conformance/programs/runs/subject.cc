@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "conformance/programs/judges/expected.h"
+#include "conformance/programs/judges/judges.h"
 #include "conformance/programs/runs/call_site.h"
 #include "conformance/programs/runs/vocabulary.h"
 #include "conformance/programs/trials/uninjectable.h"
@@ -94,6 +95,9 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
            " does not return; `cmapsim run --trace=FILE` shows what it waits for";
   }
   if (IsListed(run.ending.status, exits)) return {};
+  const SanitizerReport* const report = SanitizerErrorOf(run);
+  if (report != nullptr && run.ending.kind == EndingKind::kExit)
+    return "the program fails even without faults: a sanitizer reports " + report->summary;
   std::string fails =
       "the program fails even without faults: it " + HowItEnds({}, run) + LastLine(run);
   if (!run.lacking_call.empty()) {

@@ -165,6 +165,12 @@ for compiler in gcc clang; do
   run 1 -- "$work/sanitized-$compiler"
   says 'AddressSanitizer: heap-buffer-overflow'
   [[ $compiler == clang ]] || says 'heap_overflow.c:13'
+  write_plan 'steps: []'
+  ASAN_OPTIONS=exitcode=0 call 1 replay "$work/plan.yaml" -- "$work/sanitized-$compiler"
+  says 'a sanitizer reports AddressSanitizer: heap-buffer-overflow'
+  call 2 sweep --output="$work/findings" -- "$work/sanitized-$compiler"
+  says 'fails even without faults: a sanitizer reports AddressSanitizer: heap-buffer-overflow'
+  says 'is located'
   compiled "leaking-$compiler" $compiler -g -fsanitize=address -pthread $others/leaks.c || continue
   twice 0 -- "$work/leaking-$compiler"
   run 1 -- "$work/leaking-$compiler" leak
