@@ -40,7 +40,7 @@ pid_t OwnerOfRobust(pthread_mutex_t* mutex) {
   return std::atomic_ref(mutex->__data.__lock).load() & FUTEX_TID_MASK;
 }
 
-// Linux releases a robust mutex when its owner's real thread exits, soon after the task's last turn.
+// Linux releases a robust mutex when its owner's thread exits, soon after the task's last turn.
 bool HasExitingOwner(VirtualHost& host, pthread_mutex_t* mutex) {
   return std::ranges::any_of(host.tasks().all(), [mutex](const auto& task) {
     return task->finished && RealNumberOf(*task) == OwnerOfRobust(mutex);

@@ -41,7 +41,7 @@ struct ProgramLine {
   bool unfair = false;
 };
 
-// Adds these options to `sweep` or `fuzz`. Only --corosync, --writable and --memory-limit also go with --cluster.
+// Adds these to `sweep` or `fuzz`. --cluster allows only --corosync, --writable and --memory-limit.
 void AddProgramOptions(CommandLine& line, ProgramLine& options);
 
 // All that a search of a program needs: its command, its plan, the user's expectations, and the
