@@ -3,7 +3,7 @@
 // Screenshots are left among the test's outputs.
 
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
+import {spawnSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './browser.mjs';
@@ -47,7 +47,11 @@ for (const width of [360, 1024, 1920]) {
   });
 }
 
-const paste = (command) => execFileSync('bash', ['-c', command], {encoding: 'utf8', cwd: '/'});
+function paste(command, expectedStatus = 0) {
+  const {status, stdout, stderr} = spawnSync('bash', ['-c', command], {encoding: 'utf8', cwd: '/'});
+  assert.equal(status, expectedStatus, stderr);
+  return stdout;
+}
 
 test('the first screen of a phone has what was tested, what was seen, and then the promise', async () => {
   const page = await browser.open(address, {width: 390, height: 844});
@@ -57,7 +61,7 @@ test('the first screen of a phone has what was tested, what was seen, and then t
   assert.ok(await page.run(() => document.querySelector('.finding').getBoundingClientRect().bottom < innerHeight));
   await page.click('.finding');
   await page.until(isOpen);
-  assert.match(paste(await page.run(() => document.querySelector('pre.command').textContent)), /= finished/);
+  assert.match(paste(await page.run(() => document.querySelector('pre.command').textContent), 1), /= finished/);
 });
 
 test('a finding of a sweep has its words, its trace, and a command that repeats it', async () => {
