@@ -3,6 +3,7 @@
 //
 // Each instrumented file has a copy of its runtime, which exports nothing. But each copy reads a
 // variable of the environment before it writes. So other programs pay next to nothing.
+#include <link.h>
 #include <unwind.h>
 
 #include <algorithm>
@@ -78,9 +79,13 @@ void ScanNewlyLoadedFiles() {
   if (earlier == 0 || count <= earlier) return;
   const HarnessScope harness;
   const UntimedCalls unnoticed;
-  const std::vector<LoadedFile> files = LoadedFile::All();
-  for (size_t i = earlier; i < files.size(); ++i)
-    RecordRuntimeInFile(files[i], /*surely_has_one=*/false);
+  // LoadedFile::All would allocate, but the caller may be a sanitizer's malloc that holds its lock.
+  size_t index = 0;
+  for (const link_map* file = _r_debug.r_map; file != nullptr; file = file->l_next) {
+    if (index++ < earlier) continue;
+    if (const auto loaded = LoadedFile::Containing(file->l_ld))
+      RecordRuntimeInFile(*loaded, /*surely_has_one=*/false);
+  }
 }
 
 bool IsCoverageRuntimeOnStack() {

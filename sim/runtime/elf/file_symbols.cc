@@ -17,10 +17,7 @@ namespace cmapsim {
 inline namespace elf {
 namespace {
 
-std::string PathOf(const LoadedFile& loaded) {
-  const std::string name = loaded.path();
-  if (name.empty()) return "/proc/self/exe";
-  if (name[0] == '/') return name;
+std::string FindAbsolutePath(const LoadedFile& loaded) {
   // Find the path in /proc/self/maps, because the program may have changed its working directory.
   // AbsolutePath calls dlopen, which is not safe while the dynamic linker loads another file.
   const std::string maps = ReadWhole("/proc/self/maps").value_or("");
@@ -32,14 +29,23 @@ std::string PathOf(const LoadedFile& loaded) {
         inside < std::strtoul(dash + 1, nullptr, 16))
       return std::string(line.substr(path));
   }
-  return name;
+  return loaded.path();
+}
+
+// Allocates only for a relative path, because the caller may be inside a sanitizer's malloc.
+long OpenFileOf(const LoadedFile& loaded) {
+  const auto open_path = [](const char* path) {
+    return syscall(SYS_openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
+  };
+  if (*loaded.path() == '\0') return open_path("/proc/self/exe");
+  return open_path(*loaded.path() == '/' ? loaded.path() : FindAbsolutePath(loaded).c_str());
 }
 
 }  // namespace
 
 // These are raw system calls, so that neither a sanitizer nor the program intercepts them.
 FileSymbols::FileSymbols(const LoadedFile& loaded) : base_(loaded.base()) {
-  const long fd = syscall(SYS_openat, AT_FDCWD, PathOf(loaded).c_str(), O_RDONLY | O_CLOEXEC);
+  const long fd = OpenFileOf(loaded);
   struct stat status = {};
   if (fd < 0 || syscall(SYS_newfstatat, fd, "", &status, AT_EMPTY_PATH) != 0) return;
   size_ = static_cast<size_t>(status.st_size);
