@@ -128,7 +128,7 @@ run 0 --gdb=5s --real-limit=1s -- $client totem.cluster_name
 
 write_plan 'faults: [{fault: service.reply.error, error: CS_ERR_NO_MEMORY, nth: 1}]'
 commands next 'print text'
-call 0 replay --gdb=fault "$work/plan.yaml" -- $client totem.cluster_name
+call 1 replay --gdb=fault "$work/plan.yaml" -- $client totem.cluster_name
 prints "$(at 'reads here')"
 prints 'abort();'
 prints '$1 = 0x0'
