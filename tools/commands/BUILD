@@ -14,6 +14,7 @@ cc_component(
         "//conformance/cluster/table/run",
         "//conformance/compare",
         "//conformance/programs/runner",
+        "//sim/plan/review",
         "//tools/commands/core",
     ],
 )

@@ -158,7 +158,7 @@ void PrintPlanNotes(const std::string& file, const Plan& plan, std::string_view 
 
 PlanUse PlanUseForLibrary(const TestSetup& setup, const Target& target, TraceLevel level) {
   if (target.info().live()) {
-    return {.service = PlanUse::kRealOfLibrary,
+    return {.service = PlanService::kRealOfLibrary,
             .build = {.daemon = setup.corosync, .libraries = setup.corosync_library_dir}};
   }
   const auto* const simulated = dynamic_cast<const SimulatedTarget*>(&target);

@@ -90,7 +90,7 @@ ErrorOr<server::PlannedServiceOptions> ServiceOptionsOf(const ServeOptions& opti
   service.control = options.control;
   service.say = &PrintServiceMessage;
   service.conclude = [](const Plan& plan, std::string_view trace) {
-    PrintPlanNotes("", plan, trace, {.service = PlanUse::kOfServe, .shows_switches = true});
+    PrintPlanNotes("", plan, trace, {.service = PlanService::kOfServe, .shows_switches = true});
   };
   return service;
 }

@@ -8,7 +8,6 @@
 //   // "`read_only` of app.a had no effect: ..."
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,16 +15,15 @@
 
 #include "sim/core/time.h"
 #include "sim/plan/plan.h"
+#include "sim/plan/review/missed_steps.h"
 #include "sim/world/corosync/setup.h"
 
 namespace cmapsim {
 inline namespace tools {
 
-// How a plan was run, above all against which service. That decides which parts can have an effect.
+// How a plan was run.
 struct PlanUse {
-  enum Service : uint8_t { kSimulated, kRealOfLibrary, kRealOfProgram, kOfServe };
-
-  Service service = kSimulated;
+  PlanService service = PlanService::kSimulated;
   CorosyncBuild build = {};     // of a real corosync
   bool shows_switches = false;  // the trace has the thread switches
 };
