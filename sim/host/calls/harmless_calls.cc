@@ -235,8 +235,10 @@ long ServeOrMakeCall(VirtualHost& host, RealSystemCall call) {
         RealSystemCall{SYS_getcwd, {reinterpret_cast<long>(&g_left_directory), PATH_MAX}}.Make());
   const long result = call.Make();
   if (call.number == SYS_close) host.descriptors().NoteSystemCall(static_cast<int>(a[0]), false);
-  if (IsAmong(call.number, {SYS_open, SYS_openat, SYS_socket, SYS_memfd_create}))
+  if (IsAmong(call.number, {SYS_open, SYS_openat, SYS_socket, SYS_memfd_create})) {
     host.descriptors().NoteSystemCall(static_cast<int>(result), true);
+    host.descriptors().NotifyOfOpen(static_cast<int>(result));
+  }
   return result;
 }
 

@@ -60,6 +60,7 @@ int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attrib
       task->blocked_signals = MaskOf(blocked);
   }
   *out = task->thread;
+  host.NotifyOfThread(task->number);
   if (TraceWriter* const line = host.lines().Line("task")) line->Int(task->number).End();
   return 0;
 }

@@ -19,6 +19,7 @@ int Descriptors::Open(std::unique_ptr<VirtualFile> file, int flags) {
   file->nonblocking = (flags & O_NONBLOCK) != 0;
   const int fd = kFirst + static_cast<int>(lowest_free_);
   Put(Keep(std::move(file)), fd, flags);
+  NotifyOfOpen(fd);
   return fd;
 }
 
@@ -157,6 +158,7 @@ bool Descriptors::RecordRealOpen(int fd) {
     return false;
   }
   real_.set(static_cast<size_t>(fd));
+  NotifyOfOpen(fd);
   return true;
 }
 

@@ -81,6 +81,11 @@ class Descriptors {
   void BeforeClose(std::function<void(int fd, VirtualFile& file)> function) {
     before_close_ = std::move(function);
   }
+  // This function gets each descriptor that client code opens, except on the idle machine.
+  void AfterOpen(void (*function)(int fd)) { after_open_ = function; }
+  void NotifyOfOpen(int fd) const {
+    if (after_open_ != nullptr && fd >= 0) after_open_(fd);
+  }
   // Ends a VirtualFile::Hold.
   void Release(VirtualFile& file);
   // A mapping keeps its file open, and so the file's locks held.
@@ -145,6 +150,7 @@ class Descriptors {
   std::vector<std::unique_ptr<VirtualFile>> kept_;  // also those that are closed, but still held
   std::map<const void*, VirtualFile*> mapped_;
   std::function<void(int, VirtualFile&)> before_close_;
+  void (*after_open_)(int fd) = nullptr;
   std::bitset<kEnd> closes_on_exec_;
   bool has_streams_ = false;
   RealSet real_;

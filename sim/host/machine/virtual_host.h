@@ -85,6 +85,8 @@ struct FuzzHooks {
   void (*lacks)(std::string_view lacking) = nullptr;
   // Whether the run also needs a world for each call that is not known to be exact.
   bool must_be_exact = false;
+  // Is called by the thread that has created this task with pthread_create.
+  void (*has_started)(int task) = nullptr;
   // Is called by LackResource, and must end the process.
   void (*lacks_resource)(std::string_view resource, int error) = nullptr;
   // Is called at the ending of a deadlock, a stall or a livelock, while all stacks are still there.
@@ -138,6 +140,9 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
     if (!is_exact && must_be_exact()) NeedWorld(lacking);
   }
   [[nodiscard]] bool must_be_exact() const { return fuzz_hooks_.must_be_exact; }
+  void NotifyOfThread(int task) const {
+    if (fuzz_hooks_.has_started != nullptr) fuzz_hooks_.has_started(task);
+  }
   // What the last run has needed a world for. Empty: nothing.
   [[nodiscard]] std::string_view lacking() const { return lacking_; }
   // Calls the function at that instant of this run, as an event. Only one can be pending.

@@ -202,6 +202,17 @@ void NotifyAdoptedOfEnd() {
   if (has_adopted_code && TheAdopted().before_end != nullptr) TheAdopted().before_end();
 }
 
+void DivertIfWatched(long number, greg_t* registers) {
+  const AdoptedProcess& adopted = TheAdopted();
+  const auto index = static_cast<size_t>(number);
+  if (!has_adopted_code || index >= adopted.watched_calls.size() || !adopted.watched_calls[index] ||
+      registers[REG_RAX] < 0 || Me().pid != adopted.pid)
+    return;
+  registers[REG_R11] = number;
+  registers[REG_RCX] = registers[REG_RIP];
+  registers[REG_RIP] = reinterpret_cast<greg_t>(adopted.after_call);
+}
+
 void LeaveWorld(const char* vdso) {
   constexpr int kDispatch = 59;
   TheAdopted().leaves = true;

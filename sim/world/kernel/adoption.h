@@ -2,6 +2,8 @@
 // as its program, and may leave it again (shared/adopted_process.h).
 #pragma once
 
+#include <ucontext.h>
+
 namespace cmapsim {
 inline namespace kernel {
 
@@ -17,6 +19,8 @@ void ForkWorldAndBecomeKeeper();
 [[nodiscard]] long EnterAsAdopted(const char* vdso);
 // Calls AdoptedProcess::before_end, if that is a function of this process.
 void NotifyAdoptedOfEnd();
+// Makes a finished system call return through AdoptedProcess::after_call, if it is watched.
+void DivertIfWatched(long number, greg_t* registers);
 // Returns this thread to the real machine. The other threads of this process end.
 void LeaveWorld(const char* vdso);
 

@@ -340,7 +340,7 @@ void Finish(const Call& call, long result) {
   std::memcpy(&call.context->uc_sigmask, &call.blocked, sizeof call.blocked);
   if (std::exchange(Me().closes, false)) return void(FlushAtExit(kCloseSignal, *call.context));
   EndOrStopBySignal(call);
-  if (!call.restarts) return;
+  if (!call.restarts) return DivertIfWatched(call.number, registers);
   registers[REG_RAX] = call.number;
   registers[REG_RIP] -= kCallSize;
 }

@@ -26,6 +26,10 @@ struct AdoptedProcess {
   // The kernel calls it when the adopted process, or a fork of it, exits, crashes or is closed. It
   // must make no system call. Null: there is none.
   void (*before_end)();
+  // After a successful system call with one of these numbers, the adopted process continues at
+  // `after_call`. RCX then has the address behind the call, and R11 its number.
+  std::array<bool, 512> watched_calls;
+  void (*after_call)();
 
   // Written by the adopted process when it ends.
   std::array<char, 64> ending;  // as in a trace; empty: its wait status gives the ending
