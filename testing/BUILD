@@ -194,6 +194,26 @@ cc_test(
 )
 
 cc_test(
+    name = "verdicts_test",
+    size = "small",
+    srcs = [
+        "tests/evidence_test.cc",
+        "tests/leaks_test.cc",
+    ],
+    copts = ["-g1"],
+    linkstatic = 1,
+    tags = NO_SANITIZER,
+    deps = [
+        ":testing",
+        "@system//:cmap",
+        "@system//:gmock",
+        "@system//:gtest_main",
+        "@system//:qb",
+        "@system//:rapidcheck",
+    ],
+)
+
+cc_test(
     name = "library_defects_test",
     size = "small",
     srcs = ["tests/library_defects_test.cc"],
@@ -288,6 +308,20 @@ sh_test(
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
         "@system//:corosync_daemon",
+    ],
+    tags = NO_SANITIZER,
+)
+
+sh_test(
+    name = "leaked_memory_test",
+    size = "small",
+    srcs = ["tests/leaked_memory_test.sh"],
+    data = [
+        "tests/leaked_memory.c",
+        ":library_file",
+        "//testing/include:header_files",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
     ],
     tags = NO_SANITIZER,
 )

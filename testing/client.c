@@ -30,6 +30,8 @@ static const struct cmapsim_host* g_host;
 static void (*g_on_wrong_use)(const char* message);
 static bool g_has_failure; /* the running body has reported one */
 static bool g_has_skip;    /* likewise */
+static bool g_was_skipped; /* GoogleTest's test, before the body */
+static bool g_collects_gtest_result;
 
 static int is_program(const char* path) { return access(path, X_OK) == 0; }
 
@@ -249,17 +251,10 @@ struct call {
 
 /* GoogleTest's failures stay in the body's process if no source has its adapter
  * (cmapsim/gtest_adapter.hpp). They must still fail the body. */
-static void call_and_collect_gtest_result(void* given) {
-  const struct call* call = given;
-  const bool was_skipped = gtest_is_skipped != NULL && gtest_is_skipped();
-  g_has_failure = g_has_skip = false;
-  if (can_verify_mocks()) {
-    g_host->call_with_mocks(call->body, call->context);
-  } else {
-    call->body(call->context);
-  }
+static void collect_gtest_result(void) {
+  if (!g_host->in_body()) return; /* at the exit of a program with CMAPSIM_NO_FORK */
   const bool has_failed = gtest_has_fatal() || gtest_has_other();
-  const bool skips = !was_skipped && gtest_is_skipped != NULL && gtest_is_skipped();
+  const bool skips = !g_was_skipped && gtest_is_skipped != NULL && gtest_is_skipped();
   if (g_has_failure || (!has_failed && (g_has_skip || !skips))) return;
   cmapsim_note(CMAPSIM_NOTE_GOOGLETEST, "!", 1);
   const enum cmapsim_kind failure = gtest_has_fatal() ? CMAPSIM_FATAL : CMAPSIM_FAILED;
@@ -267,6 +262,19 @@ static void call_and_collect_gtest_result(void* given) {
       has_failed ? failure : CMAPSIM_SKIPPED, "", 0,
       has_failed ? "A GoogleTest assertion failed in the test body; its message was printed above."
                  : "The test was skipped.");
+}
+
+static void call_and_collect_gtest_result(void* given) {
+  const struct call* call = given;
+  g_was_skipped = gtest_is_skipped != NULL && gtest_is_skipped();
+  g_has_failure = g_has_skip = false;
+  g_collects_gtest_result = true;
+  if (can_verify_mocks()) {
+    g_host->call_with_mocks(call->body, call->context);
+  } else {
+    call->body(call->context);
+  }
+  collect_gtest_result();
 }
 
 static const struct cmapsim_result* run_with(__typeof__(&cmapsim_run) run, const char* name,
@@ -335,7 +343,12 @@ void cmapsim_after(int64_t delay_ns, void (*function)(void* context), void* cont
 void cmapsim_load_plan(const char* path) { host_requiring_body(__func__)->load_plan(path); }
 void cmapsim_use_plan(const char* plan) { host_requiring_body(__func__)->use_plan(plan); }
 const char* cmapsim_trace(void) { return host_requiring_body(__func__)->trace(); }
-void cmapsim_allow_leaks(void) { host_requiring_body(__func__)->allow_leaks(); }
+void cmapsim_allow_leaks(void) { host_requiring_body(__func__)->allow_leaks_of(CMAPSIM_LEAK_ALL); }
+void cmapsim_allow_leaks_of(int kinds) { host_requiring_body(__func__)->allow_leaks_of(kinds); }
+void cmapsim_allow_exit(int status) {
+  host_requiring_body(__func__)->allow_exit(status);
+  if (g_collects_gtest_result) atexit(collect_gtest_result);
+}
 
 enum cmapsim_service_state cmapsim_state(void) {
   return host_requiring_body(__func__)->state();
@@ -350,6 +363,10 @@ const struct cmapsim_result* cmapsim_run_case(const char* name, void (*body)(voi
 const struct cmapsim_result* cmapsim_run_case_in_world(const char* name,
                                                        void (*body)(void* context), void* context) {
   return run_with(g_host->run_case_in_world, name, body, context);
+}
+const struct cmapsim_result* cmapsim_run_case_after_hang(const char* name,
+                                                         void (*body)(void* context), void* context) {
+  return run_with(g_host->run_case_after_hang, name, body, context);
 }
 void cmapsim_inject_now(const char* fault) {
   host_requiring_body(__func__)->inject_now(fault);

@@ -10,6 +10,9 @@
 namespace cmapsim {
 inline namespace world {
 
+// Sets RunBounds::cpu_limit_ns for the tests of a test program.
+inline constexpr char kCpuLimitVariable[] = "CMAPSIM_CPU_LIMIT";
+
 // Who has set the bound of virtual time, RunBounds::until_ns.
 enum class TimeBoundSource : uint8_t { kDefault, kPlan, kUser };
 

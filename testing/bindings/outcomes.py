@@ -40,6 +40,18 @@ def test_much_memory_is_no_leak(cmapsim):
     pytest.kept = [str(number) for number in range(100_000)]
 
 
+def test_fails_for_an_open_file(cmapsim):
+    cmapsim.allow_leaks("threads", "memory")
+    pytest.kept = open(__file__)
+
+
+def test_may_leak_a_descriptor(cmapsim):
+    cmapsim.allow_leaks("descriptors")
+    os.open(__file__, os.O_RDONLY)
+    with pytest.raises(ValueError, match="unknown kind 'fds'"):
+        cmapsim.allow_leaks("fds")
+
+
 def test_garbage_is_no_leak(cmapsim):
     class Owner:
         def __del__(self):

@@ -29,6 +29,7 @@ from _pytest.skipping import evaluate_xfail_marks, xfailed_key
 _HERE = Path(__file__).absolute().parent
 _FAILED, _SKIPPED = 1, 3  # enum cmapsim_kind
 _NOTE_LOG = 2  # enum cmapsim_topic
+_LEAKS = ("connections", "descriptors", "files", "threads", "processes", "memory")  # enum cmapsim_leak
 _Function = ctypes.CFUNCTYPE(None, c_void_p)
 _library: Any = None
 _is_in_world = False
@@ -129,8 +130,11 @@ class Simulator:
     def trace(self) -> str:
         return _call("trace", returns=c_char_p).decode()
 
-    def allow_leaks(self) -> None:
-        _call("allow_leaks")
+    def allow_leaks(self, *kinds: str) -> None:
+        """Allows leaks of these kinds, such as "threads". Without arguments, it allows all."""
+        if unknown := [kind for kind in kinds if kind not in _LEAKS]:
+            raise ValueError(f"allow_leaks: unknown kind {unknown[0]!r}; expected {', '.join(_LEAKS)}")
+        _call("allow_leaks_of", c_int(sum(1 << _LEAKS.index(kind) for kind in set(kinds or _LEAKS))))
 
     def allow_unreached_faults(self) -> None:
         _call("allow_unreached_faults")
@@ -161,8 +165,6 @@ def cmapsim() -> Simulator:
 def pytest_configure() -> None:
     # The library would start Python again by itself, but would lose a virtual environment.
     if "CMAPSIM_TESTS" not in os.environ:
-        # The arenas of Python's own allocator would be reported as leaked mappings.
-        os.environ.setdefault("PYTHONMALLOC", "malloc")
         os.environ.setdefault("PYTHONHASHSEED", "0")
         command = os.environ.get("CMAPSIM") or str(_HERE.parents[1] / "tools/cmapsim")
         options = ["--env=CMAPSIM_TESTS=1"]

@@ -7,7 +7,7 @@ source tools/tests/run_testing.sh
 program=testing/bad_bodies
 log=$TEST_TMPDIR/log
 export CMAPSIM_TRACE=$TEST_TMPDIR/traces
-export RC_PARAMS='seed=1 max_success=3'
+export RC_PARAMS='seed=1 max_success=3' CMAPSIM_CPU_LIMIT=2s
 mkdir -p "$CMAPSIM_TRACE"
 # The cases of the program fail on purpose: they are not this test's cases.
 unset XML_OUTPUT_FILE
@@ -64,7 +64,7 @@ says AssertsInAThreadOfAProperty 'FAILED ' "$shrunk" 'RC_ASSERT(number < 10)'
 says LogsAndEndsInAProperty 'FAILED ' "$shrunk" 'logged 10.'
 says SkipsInAProperty 'SKIPPED' 'no reason' 'passed 3 tests'
 grep -q 'does not call the SetUpTestSuite or TearDownTestSuite of Mixed' "$log" || fail 'a suite is not set up'
-says LeavesAConnection 'FAILED ' 'leaked 1 connection: handle h1 (cmap_initialize).' 'AllowLeaks()'
+says LeavesAConnection 'FAILED ' 'leaked 1 connection: handle h1 (cmap_initialize).' 'AllowLeaks(CMAPSIM_LEAK_CONNECTIONS)'
 says MayLeaveAConnection '     OK'
 says MisspellsAFault 'FAILED ' 'did you mean "service.process.kill"'
 says MisspellsAFaultForNow 'FAILED ' 'cmapsim_inject_now: '

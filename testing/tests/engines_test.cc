@@ -277,8 +277,7 @@ TEST(VirtualHost, FindsEachKindOfFailure) {
       {"exit 0", [] { std::exit(0); }},
       {"connection", [] { Connect(); }},
       {"descriptor", [] { eventfd(0, 0); }},
-      {"mapping", [] { (void)mmap(nullptr, 4096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0); }},
-      {"6 mappings",
+      {"1 connection",
        [] {
          int fd = -1;
          cmap_fd_get(Connect(), &fd);

@@ -1,5 +1,5 @@
 /* limited HOW BODY [MEBIBYTES]: runs a body as a unit test, as a property's case or as a program.
- * The bodies use memory or change files. */
+ * The bodies use memory or CPU time, or change files. */
 #ifdef PROGRAM
 #define CMAPSIM_CHECK(condition) ((condition) ? (void)0 : abort())
 #else
@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 char cmapsim_has_properties; /* as in cmapsim/rapidcheck.hpp; it loads the virtual host */
@@ -79,6 +80,24 @@ static void writes(void* unused) {
   free(names);
 }
 
+static long g_steps; /* of three CPU seconds */
+
+static void compute(long steps) {
+  for (volatile long step = 0; step < steps; ++step) continue;
+}
+
+/* Call this outside the test, where the clock is real. */
+static void measure_speed(void) {
+  enum { kSteps = 1000000 };
+  const clock_t begin = clock();
+  for (; clock() - begin < CLOCKS_PER_SEC / 10; g_steps += 30 * kSteps) compute(kSteps);
+}
+
+static void computes(void* unused) {
+  (void)unused;
+  compute(g_steps);
+}
+
 int main(int argc, char** argv) {
   const struct {
     const char* name;
@@ -87,10 +106,12 @@ int main(int argc, char** argv) {
                 {"holds_briefly", holds_briefly},
                 {"children_hold", children_hold},
                 {"children_share", children_share},
+                {"computes", computes},
                 {"writes", writes}};
   size_t i = 0;
   while (strcmp(bodies[i].name, argv[2]) != 0) ++i;
   g_mebibytes = argc > 3 ? (size_t)atoi(argv[3]) : 0;
+  if (bodies[i].run == computes) measure_speed();
 #ifdef PROGRAM
   bodies[i].run(NULL);
   return 0;

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Tests that users' code can neither exhaust the machine's memory nor, in a property, change files.
+# Tests that users' code can neither exhaust the machine's memory, compute forever nor, in a property,
+# change files.
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
@@ -35,6 +36,17 @@ run 1 --memory-limit=64MiB -- ./tests unit children_hold 30
 prints 'limit memory'
 CMAPSIM_MEMORY_LIMIT=64MiB ends 0 ./tests unit children_share 40
 CMAPSIM_MEMORY_LIMIT=2GB expect 2 'CMAPSIM_MEMORY_LIMIT: "2GB" is not a size' ./tests unit holds 80
+
+test_case 'a test may compute for seconds, unless the user sets a lower limit'
+ends 0 ./tests unit computes
+for how in unit case; do
+  CMAPSIM_CPU_LIMIT=100ms expect 1 'without making a system call (set CMAPSIM_CPU_LIMIT' ./tests $how computes
+done
+run 1 --cpu-limit=100ms -- ./tests unit computes
+prints '= hang'
+CMAPSIM_CPU_LIMIT=2 expect 2 'CMAPSIM_CPU_LIMIT: "2" has no unit' ./tests unit computes
+run 2 --cpu-limit=2 -- ./tests unit computes
+says '--cpu-limit: "2" has no unit'
 
 test_case "a property's cases change no real file, and each starts from the real files"
 content_is() { expect 0 '' cat "${@:2}" && prints_just "$1"; }

@@ -211,7 +211,7 @@ TEST(Property, SaysWhichFaultsItHasHad) {
   rc::check("one fault comes", [] {
     cmapsim::Property([] {
       cmapsim::Inject("host.poll.errno, errno: EINTR", 0);
-      cmapsim::Inject("service.process.kill");
+      cmapsim::Inject("service.process.kill, optional: true");
       for (int i = 0; i < 2; ++i) poll(nullptr, 0, 0);
     });
   });

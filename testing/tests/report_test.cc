@@ -87,17 +87,15 @@ TEST(Report, NamesTheCallBehindEachLeak) {
     cmap_handle_t handle = 0;
     cmap_initialize_map(&handle, CMAP_MAP_STATS);
   });
-  ExpectReport(
-      {"6 file descriptors", "(pipe)", "(socketpair)", "(fcntl)", "50 (dup2)", "4096 bytes (mmap)",
-       "/dev/shm/mine (shm_open"},
-      [] {
-        int fds[2];
-        CMAPSIM_CHECK(pipe(fds) == 0 && socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0);
-        CMAPSIM_CHECK(fcntl(fds[0], F_DUPFD, 40) == 40 && dup2(fds[0], 50) == 50);
-        const int file = shm_open("/mine", O_CREAT | O_RDWR, 0600);
-        close(file);
-        CMAPSIM_CHECK(mmap(nullptr, 1, PROT_READ, MAP_SHARED | MAP_ANONYMOUS, -1, 0) != MAP_FAILED);
-      });
+  ExpectReport({"6 file descriptors", "(pipe)", "(socketpair)", "(fcntl)", "50 (dup2)",
+                "/dev/shm/mine (shm_open"},
+               [] {
+                 int fds[2];
+                 CMAPSIM_CHECK(pipe(fds) == 0 && socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0);
+                 CMAPSIM_CHECK(fcntl(fds[0], F_DUPFD, 40) == 40 && dup2(fds[0], 50) == 50);
+                 const int file = shm_open("/mine", O_CREAT | O_RDWR, 0600);
+                 close(file);
+               });
   ExpectReport({"a process (fork)"}, [] {
     if (fork() == 0) _exit(0);
   });

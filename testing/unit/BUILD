@@ -1,6 +1,6 @@
 # This directory gives users' unit tests a world, and the cases of their properties the virtual host
-# (engines/ and hosted/). The adapters of frameworks are in ../include, and the shares of the faults
-# in a property are in generated_faults.cc. Users link testing/client.c.
+# (engines/ and hosted/). leaks/ has the leak check. The adapters of frameworks are in ../include, and
+# the shares of the faults in a property are in generated_faults.cc. Users link testing/client.c.
 
 load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools/bazel:component.bzl", "cc_binary")
@@ -20,6 +20,7 @@ cc_binary(
         "*.cc",
         "*.h",
         "engines/*",
+        "leaks/*",
     ]),
     apart = ["system_log.cc"],
     # As in //sim/injection: with -c opt the headers make syslog a call of __syslog_chk.
@@ -32,6 +33,7 @@ cc_binary(
     linkshared = 1,
     deps = [
         "//sim/plan/fairness",
+        "//sim/plan/review",
         "//sim/preload:guest",
         "//sim/preload:program_calls",
         "//sim/runtime/report",
@@ -57,7 +59,6 @@ cc_binary(
     linkshared = 1,
     deps = [
         "//sim/host:without_allocation",
-        "//sim/plan/fairness",
         "//sim/preload:preload.lds",
         "//sim/runtime/calls:hosted",
     ],

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "sim/injection/counted/world_client.h"
+#include "sim/plan/review/missed_steps.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -18,11 +19,14 @@
 #include "sim/runtime/defects/library_defects.h"
 #include "sim/runtime/report/plan_record.h"
 #include "sim/world/corosync/setup.h"
-#include "testing/unit/body_leaks.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/engines/world_engine.h"
 #include "testing/unit/generated_faults.h"
+#include "testing/unit/leaks/body_leaks.h"
+#include "testing/unit/leaks/leaked_memory.h"
+#include "testing/unit/leaks/origins.h"
 #include "testing/unit/sanitizers.h"
+#include "testing/unit/unreached_faults.h"
 
 extern "C" void* __libc_stack_end;
 
@@ -67,14 +71,6 @@ bool HasFault(std::initializer_list<FaultMeaning> meanings) {
   });
 }
 
-// " for call 2 of cmap_get with the key app.*". Empty unless it is a fault of libcmap.
-std::string TargetOf(const Fault& fault) {
-  if (!RowOf(fault.kind).OfLibcmap()) return {};
-  return " for " + (fault.nth > 1 ? "call " + std::to_string(fault.nth) + " of " : "") +
-         FunctionOf(fault.function) + (fault.key[0] == '\0' ? "" : " with the key ") +
-         fault.key.data();
-}
-
 bool MayServiceHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
 
 }  // namespace
@@ -94,7 +90,7 @@ void Body::Run(void (*body)(void* context), void* context) {
   // Registered last, this handler ends the process before the test program's own exit handlers run.
   on_exit(
       [](int status, void* /*unused*/) {
-        if (g_current != nullptr) g_current->EndProcess(status);
+        if (g_current != nullptr) g_current->Exit(status);
       },
       nullptr);
   // Assertions of many C frameworks jump back to their runner. The process of a body has a copy of
@@ -106,6 +102,8 @@ void Body::Run(void (*body)(void* context), void* context) {
   engine_.WithholdFaultsIf([](size_t index, const Fault& fault) {
     return g_current != nullptr && g_current->WithholdsFault(index, fault);
   });
+  BeginOrigins(body_frame_);
+  engine_.WatchCreations(&RecordOrigin);
   MarkTestThread();
   engine_.caller() = Caller::kClient;
   try {
@@ -118,17 +116,24 @@ void Body::Run(void (*body)(void* context), void* context) {
     reports_.MarkChildReturnedFromBody();
     _exit(0);
   }
-  const bool checks_leaks = !allows_leaks_ && reports_.empty();
-  if (checks_leaks) {
-    const std::vector<std::string> leaks = engine_.Leaks();
-    for (const std::string& leak : leaks) {
-      reports_.Add(CMAPSIM_FAILED, "", 0, leak,
-                   &leak == &leaks.back() ? NotesOnOpenConnections(engine_.calls()) : "");
-    }
-  }
-  ReportUnreachedFaults();
+  if (reports_.empty()) ReportLeaks(engine_, checked_leaks_, reports_);
+  ReportUnreached();
   engine_.NoteReturn();
-  if (checks_leaks && reports_.empty() && HasLeakedMemory()) EndProcess(kLeakStatus);
+  if ((checked_leaks_ & CMAPSIM_LEAK_MEMORY) != 0 && reports_.empty() && HasLeakedMemory())
+    EndProcess(kLeakStatus);
+}
+
+void Body::AllowLeaks(int kinds) {
+  const TestCall call;
+  if ((kinds & ~CMAPSIM_LEAK_ALL) != 0)
+    FailForMisuse("cmapsim_allow_leaks_of",
+                  "expected a combination of the constants CMAPSIM_LEAK_*");
+  checked_leaks_ &= ~kinds;
+}
+
+void Body::AllowExit(int status) {
+  const TestCall call;
+  reports_.allowed_exits().set(static_cast<uint8_t>(status));  // as exit(3) truncates it
 }
 
 // Ends of a body other than a return -------------------------------------------------------------
@@ -136,6 +141,13 @@ void Body::Run(void (*body)(void* context), void* context) {
 bool Body::JumpLeavesBody(uintptr_t stack) const {
   return engine_.caller() == Caller::kClient && engine_.IsProcessOfBody() && stack > body_frame_ &&
          stack < stack_end_;
+}
+
+void Body::Exit(int status) {
+  engine_.caller() = Caller::kHarness;
+  if (engine_.IsProcessOfBody() && reports_.allowed_exits()[static_cast<uint8_t>(status)])
+    ReportUnreached();
+  EndProcess(status);
 }
 
 void Body::End(std::string_view ending) {
@@ -161,7 +173,7 @@ void Body::Fail(std::string_view file, int line, std::string_view message) {
 
 void Body::Finish() {
   engine_.caller() = Caller::kHarness;
-  if (reports_.empty()) ReportUnreachedFaults();
+  if (reports_.empty()) ReportUnreached();
   // Without a fork, End stops the test program itself, so the reports must be printed here.
   if (!forked()) {
     for (const auto& report : reports_.Read()) std::fprintf(stderr, "%s\n", report.message.c_str());
@@ -324,6 +336,7 @@ void Body::Inject(const char* function, Fault added, bool at_once) {
   }
   if (const auto done = engine_.AddFault(added, at_once); !done)
     FailForMisuse(function, done.error());
+  added.optional = false;  // the plan in a report has only faults that were injected
   reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(added));
 }
 
@@ -340,29 +353,45 @@ bool Body::WithholdsFault(size_t index, const Fault& fault) {
   return true;
 }
 
-void Body::ReportUnreachedFaults() {
-  // A property counts its faults over all cases.
-  if (allows_unreached_faults_ || reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) return;
+void Body::ReportUnreached() {
+  if (allows_unreached_faults_) return;
   const UntimedCalls unnoticed;
   const std::vector<Fault> faults = engine_.Faults();  // the plan's come first
-  if (faults.empty()) return;
-  const size_t generated = plan_.plan.generated ? plan_.plan.faults.size() : 0;
+  const Plan& plan = plan_.plan;
+  if (faults.empty() && plan.steps.empty()) return;
+  const std::vector<size_t> never = NeverInjected(engine_.Trace(), faults.size());
+  std::vector<Fault> unreached;
+  std::vector<Fault> injected;
+  for (size_t i = plan.generated ? plan.faults.size() : 0; i < faults.size(); ++i) {
+    if (faults[i].optional) continue;
+    const bool is_reached = !std::ranges::binary_search(never, i) || withheld_faults_.contains(i);
+    (is_reached ? injected : unreached).push_back(faults[i]);
+  }
+  if (reports_.HasNote(CMAPSIM_NOTE_PROPERTY))
+    return reports_.Note(CMAPSIM_NOTE_UNREACHED, NoteOnUnreachedFaults(unreached, injected));
   // A test that has failed or was skipped may have returned early.
   const bool is_complete = reports_.empty();
-  for (const size_t i : NeverInjected(engine_.Trace(), faults.size())) {
-    if (i < generated || faults[i].optional || withheld_faults_.contains(i)) continue;
-    const std::string text = "fault " + FaultName(faults[i]) + TargetOf(faults[i]) +
+  const std::string advice = " AllowUnreachedFaults(), or cmapsim_allow_unreached_faults() in C.";
+  for (const Fault& fault : unreached) {
+    const std::string text = "fault " + DescribeFault(fault) +
                              " was never injected: either the test did not reach the fault point, "
                              "or the fault would have had no effect";
-    if (is_complete && faults[i].nth != 0) {
-      reports_.Add(CMAPSIM_FAILED, "", 0,
-                   "The " + text +
-                       ". If that is intended, call AllowUnreachedFaults(), or "
-                       "cmapsim_allow_unreached_faults() in C.");
+    if (is_complete && fault.nth != 0) {
+      reports_.Add(CMAPSIM_FAILED, "", 0, "The " + text + ". If that is intended, call" + advice);
     } else {
       std::fprintf(stderr, "cmapsim: note: the %s\n", text.c_str());
     }
   }
+  if (!is_complete || plan.generated) return;
+  const PlanService service =
+      engine_.HasRealCorosync() ? PlanService::kRealOfProgram : PlanService::kSimulated;
+  std::string missed;
+  for (const std::string& step : ReviewSteps(plan, engine_.Trace(), service).missed)
+    missed += "\n  " + step;
+  if (missed.empty()) return;
+  reports_.Add(CMAPSIM_FAILED, "", 0,
+               "Part of the test's plan was not tested:" + missed +
+                   "\nIf that is intended, mark each step `optional: true` or call" + advice);
 }
 
 void Body::UsePlan(const char* function_name, std::string_view text, std::string_view name) {

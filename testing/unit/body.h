@@ -61,7 +61,8 @@ class Body {
   void UsePlan(const char* function_name, std::string_view text, std::string_view name);
   [[nodiscard]] const char* TraceText();
   [[nodiscard]] int64_t Now() const;
-  void AllowLeaks() { allows_leaks_ = true; }
+  void AllowLeaks(int kinds);
+  void AllowExit(int status);
   void AllowUnreachedFaults() { allows_unreached_faults_ = true; }
   [[nodiscard]] bool has_reports() const { return !reports_.empty(); }
   [[nodiscard]] bool forked() const { return is_forked_; }
@@ -79,9 +80,11 @@ class Body {
   // Whether the fault would crash a library in the present call, whatever the client does.
   [[nodiscard]] bool WithholdsFault(size_t index, const Fault& fault);
   void RefuseIfUninjectable(const Fault& fault);
-  void ReportUnreachedFaults();
+  // Fails a unit test whose faults or steps have not happened. A case only notes its faults.
+  void ReportUnreached();
   // Whether a longjmp(3) to this stack pointer is the client's, and leaves the body.
   [[nodiscard]] bool JumpLeavesBody(uintptr_t stack) const;
+  [[noreturn]] void Exit(int status);
   [[noreturn]] void End(std::string_view ending);
 
   TestEngine& engine_;
@@ -94,7 +97,7 @@ class Body {
   std::set<size_t> withheld_faults_;
   uintptr_t body_frame_ = 0;
   uintptr_t stack_end_ = 0;  // the test program's frames lie between these two
-  bool allows_leaks_ = false;
+  int checked_leaks_ = CMAPSIM_LEAK_ALL;
   bool allows_unreached_faults_ = false;
   bool used_ = false;  // the body has called one of these functions
 };

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "sim/core/lists.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/stacks/stuck_threads.h"

@@ -1,5 +1,6 @@
 #include "testing/unit/forked_body.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <memory>
@@ -19,6 +20,8 @@
 #include "testing/unit/crash_places.h"
 #include "testing/unit/engines/body_process.h"
 #include "testing/unit/engines/world_engine.h"
+#include "testing/unit/leaks/leaked_memory.h"
+#include "testing/unit/leaks/world_origins.h"
 #include "testing/unit/refusal.h"
 #include "testing/unit/sanitizers.h"
 
@@ -31,7 +34,13 @@ const std::string& RootOfCmapsim() {
   return *root;
 }
 
-std::unique_ptr<World> BeginWorld(const Plan& plan, const FileSpec& files, bool forks,
+// What differs between the worlds of unit tests and of cases.
+struct BodySetting {
+  FileSpec files = {};
+  Nanos cpu_limit_ns = CpuLimitOfTests();
+};
+
+std::unique_ptr<World> BeginWorld(const Plan& plan, const BodySetting& setting,
                                   WorldWatcher* watcher) {
   std::optional<CorosyncSetup> corosync = SetupFromEnvironment();
   if (corosync) {
@@ -44,10 +53,10 @@ std::unique_ptr<World> BeginWorld(const Plan& plan, const FileSpec& files, bool 
       .entry = AdoptEntry{.call_ns = plan.clock_reading_ns.value_or(kCallTimeOfTests)},
       .variables = {"LC_ALL=C", "TZ=UTC"},
       .corosync = std::move(corosync),
-      .files = files,
+      .files = setting.files,
       .bounds = {.until_ns = plan.horizon_ns > 0 ? plan.horizon_ns : horizon_ns,
                  .call_limit = 4 * kMostIdleCalls,
-                 .cpu_limit_ns = forks ? 2 * kSecond : 0,
+                 .cpu_limit_ns = setting.cpu_limit_ns,
                  .idle_limit = kMostIdleCalls,
                  .memory_limit = MemoryLimitOfTests()},
       .recording = {.traces = true}};
@@ -73,19 +82,22 @@ void StoreRunResult(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   RemoveReportsOfDeathTests(end.sanitizer_reports);
 }
 
-BodyEnd RunForked(Reports& reports, const BodyPlan& plan, const FileSpec& files,
+BodyEnd RunForked(Reports& reports, const BodyPlan& plan, const BodySetting& setting,
                   void (*body)(void*), void* context) {
   const CapturedStream errors;
   StuckWatch stuck(RootOfCmapsim() + "/" + std::string(kStackPrinter));
-  const auto world = BeginWorld(plan.plan, files, /*forks=*/true, &stuck);
+  const auto world = BeginWorld(plan.plan, setting, &stuck);
   PrepareCoverage();
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
-  const auto child = world->Fork([&errors] { PrepareProcessOfBody(errors); });
+  const auto child = world->Fork([&errors] {
+    PrepareProcessOfBody(errors);
+    ListInheritedDescriptors();
+  });
   if (!child) RefuseTests(child.error());
   if (*child == 0) {
     BeginCoverage();
     TheAdopted().before_end = &ShareCoverage;
-    WatchAllocations();
+    WatchAllocationsOfBody();
     const auto engine = MakeWorldEngine(/*is_forked=*/true);
     Body own(*engine, reports, plan, /*is_forked=*/true);
     own.Run(body, context);
@@ -112,11 +124,12 @@ void PrintGdbAdviceOnce() {
       stderr);
 }
 
-BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, const FileSpec& files,
+BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, const BodySetting& setting,
                        void (*body)(void*), void* context) {
   PrintGdbAdviceOnce();
   RemoveTestHostFromEnvironment();
-  const auto world = BeginWorld(plan.plan, files, /*forks=*/false, nullptr);
+  const auto world = BeginWorld(plan.plan, {setting.files, /*cpu_limit_ns=*/0}, nullptr);
+  ListInheritedDescriptors();
   if (auto joined = world->Join(); !joined) RefuseTests("CMAPSIM_NO_FORK: " + joined.error());
   Body(*MakeWorldEngine(/*is_forked=*/false), reports, plan, /*is_forked=*/false)
       .Run(body, context);
@@ -125,16 +138,16 @@ BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, const FileSpec& f
   return end;
 }
 
-BodyEnd RunInWorld(const FileSpec& files, void (*body)(void*), void* context) {
+BodyEnd RunInWorld(const BodySetting& setting, void (*body)(void*), void* context) {
   SharedReports reports;
   const auto run = std::getenv("CMAPSIM_NO_FORK") == nullptr ? &RunForked : &RunWithoutFork;
   BodyPlan plan;
-  BodyEnd end = run(reports, plan, files, body, context);
+  BodyEnd end = run(reports, plan, setting, body, context);
   // A real corosync must start with the body's plan. The body has checked that it parses.
   if (!reports.plan().empty()) {
     plan = {std::string(reports.plan()), ParsePlan(reports.plan(), "plan").value_or(Plan())};
     reports.Clear();
-    end = run(reports, plan, files, body, context);
+    end = run(reports, plan, setting, body, context);
   }
   CollectCoverage();
   reports.CopyTo(end);
@@ -144,11 +157,15 @@ BodyEnd RunInWorld(const FileSpec& files, void (*body)(void*), void* context) {
 }  // namespace
 
 BodyEnd RunBody(void (*body)(void* context), void* context) {
-  return RunInWorld(FileSpec(), body, context);
+  return RunInWorld({}, body, context);
 }
 
 BodyEnd RunBodyOfCase(void (*body)(void* context), void* context) {
-  return RunInWorld(FilesOfCases(), body, context);
+  return RunInWorld({FilesOfCases()}, body, context);
+}
+
+BodyEnd RunBodyAfterHang(void (*body)(void* context), void* context) {
+  return RunInWorld({FilesOfCases(), std::min(CpuLimitOfTests(), 2 * kSecond)}, body, context);
 }
 
 }  // namespace unit

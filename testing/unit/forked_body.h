@@ -30,11 +30,14 @@ struct BodyEnd {
   std::vector<std::string> stuck_threads;  // lines with their stacks, at a deadlock, hang or spin
   bool has_copy = false;                   // Reports::MarkChildReturnedFromBody
   bool is_refused = false;                 // Reports::MarkRefused
+  ExitStatuses allowed_exits;
 };
 
 [[nodiscard]] BodyEnd RunBody(void (*body)(void* context), void* context);
 // Like RunBody, but the body writes to an overlay (case_files.h).
 [[nodiscard]] BodyEnd RunBodyOfCase(void (*body)(void* context), void* context);
+// Like RunBodyOfCase, with a short CPU limit, because shrinking a hang runs it many times.
+[[nodiscard]] BodyEnd RunBodyAfterHang(void (*body)(void* context), void* context);
 
 }  // namespace unit
 }  // namespace cmapsim

@@ -211,7 +211,7 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .load_plan = &LoadPlan,
     .use_plan = [](const char* plan) { RunningBody().UsePlan("cmapsim_use_plan", plan, "plan"); },
     .trace = [] { return RunningBody().TraceText(); },
-    .allow_leaks = [] { RunningBody().AllowLeaks(); },
+    .allow_leaks_of = [](int kinds) { RunningBody().AllowLeaks(kinds); },
     .in_body = [] { return Body::Current() != nullptr ? 1 : 0; },
     .state = [] { return RunningBody().State(); },
     .fair_fault = &GeneratedFault,
@@ -250,4 +250,6 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .run_case = &Run<&RunCase>,
     .prepare_cases = &PreloadVirtualHost,
     .run_case_in_world = &Run<&RunBodyOfCase>,
+    .run_case_after_hang = &Run<&RunBodyAfterHang>,
+    .allow_exit = [](int status) { RunningBody().AllowExit(status); },
 };

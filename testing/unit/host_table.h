@@ -14,8 +14,8 @@
 #define CMAPSIM_HOST_SYMBOL "cmapsim_host_1"
 /* A function that takes the text that a sanitizer prints. */
 #define CMAPSIM_SANITIZER_SYMBOL "cmapsim_take_sanitizer_output"
-/* The last release that has changed the structs below, or those of cmapsim/test.h: 0.17.0. */
-#define CMAPSIM_HOST_VERSION 1700
+/* The last release that has changed the structs below, or those of cmapsim/test.h: 0.18.0. */
+#define CMAPSIM_HOST_VERSION 1800
 
 /* NOLINTBEGIN(modernize-redundant-void-arg): (void) has a meaning in C */
 /* What only code in the test program can reach. A sanitizer's function is null without it. */
@@ -52,7 +52,7 @@ struct cmapsim_host {
   void (*load_plan)(const char* path);
   void (*use_plan)(const char* plan);
   const char* (*trace)(void);
-  void (*allow_leaks)(void);
+  void (*allow_leaks_of)(int kinds);
   int (*in_body)(void); /* 1 while a body runs in this process; not in cmapsim/test.h */
   enum cmapsim_service_state (*state)(void);
   const struct cmapsim_fault_row* (*fair_fault)(size_t index);
@@ -78,6 +78,9 @@ struct cmapsim_host {
   void (*prepare_cases)(char** argv); /* engines/hosted_body.h */
   const struct cmapsim_result* (*run_case_in_world)(const char* name, void (*body)(void* context),
                                                     void* context);
+  const struct cmapsim_result* (*run_case_after_hang)(const char* name, void (*body)(void* context),
+                                                      void* context);
+  void (*allow_exit)(int status);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -7,21 +7,21 @@ namespace cmapsim {
 inline namespace unit {
 
 void Reports::Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message,
-                  std::string_view handle_notes) {
+                  std::string_view origin_notes) {
   const size_t size = head_->size.load(std::memory_order_relaxed);
   const size_t left = kCapacity - size;
   if (left < sizeof(Record) + file.size()) return;
   message = message.substr(0, left - sizeof(Record) - file.size());
-  if (handle_notes.size() > left - sizeof(Record) - file.size() - message.size()) handle_notes = {};
+  if (origin_notes.size() > left - sizeof(Record) - file.size() - message.size()) origin_notes = {};
   const Record record = {kind, line, static_cast<uint32_t>(file.size()),
                          static_cast<uint32_t>(message.size()),
-                         static_cast<uint32_t>(handle_notes.size())};
+                         static_cast<uint32_t>(origin_notes.size())};
   char* at = begin() + size;
   std::memcpy(at, &record, sizeof record);
   at += sizeof record;
   at += file.copy(at, file.size());
   at += message.copy(at, message.size());
-  at += handle_notes.copy(at, handle_notes.size());
+  at += origin_notes.copy(at, origin_notes.size());
   head_->size.store(static_cast<uint32_t>(at - begin()), std::memory_order_release);
 }
 
@@ -43,7 +43,7 @@ std::vector<Report> Reports::Read() const {
     report.line = record.line;
     report.file.assign(at, record.file_size);
     report.message.assign(at + record.file_size, record.message_size);
-    report.handle_notes.assign(at + size - record.notes_size, record.notes_size);
+    report.origin_notes.assign(at + size - record.notes_size, record.notes_size);
     at += size;
     reports.push_back(std::move(report));
   }

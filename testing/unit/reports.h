@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
+#include <bitset>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -24,7 +25,7 @@ namespace cmapsim {
 inline namespace unit {
 
 inline constexpr size_t kRecordsSize = size_t{1} << 20;
-inline constexpr size_t kTopics = CMAPSIM_NOTE_WORLD + 1;
+inline constexpr size_t kTopics = CMAPSIM_NOTE_UNREACHED + 1;
 inline constexpr size_t kNoteSize = size_t{1} << 20;
 // The text of a plan stands behind the records. The notes follow, so a long log displaces no
 // failure.
@@ -32,13 +33,15 @@ inline constexpr size_t kReportsSize = kRecordsSize + kMaxPlanTextSize + kTopics
 
 using Notes = std::array<std::string, kTopics>;  // by cmapsim_topic
 
+using ExitStatuses = std::bitset<256>;
+
 // One message of a test's body, such as a failure or a skip, with its source location.
 struct Report {
   cmapsim_kind kind = CMAPSIM_FAILED;
   std::string file;
   int line = 0;
   std::string message;
-  std::string handle_notes = {};  // sim/runtime/calls/handle_notes.h
+  std::string origin_notes = {};  // leaks/body_leaks.h
 };
 
 // A view of the shared memory, to which a test's body writes and which the test program reads.
@@ -50,6 +53,7 @@ class Reports {
     head_->size.store(0, std::memory_order_relaxed);
     head_->copy.store(false, std::memory_order_relaxed);
     head_->is_refused = false;
+    head_->allowed_exits = {};
     head_->plan_size = 0;
     head_->note_sizes = {};
   }
@@ -66,9 +70,10 @@ class Reports {
   // Notes that the test cannot be carried out. The last report says why.
   void MarkRefused() { head_->is_refused = true; }
   [[nodiscard]] bool is_refused() const { return head_->is_refused; }
+  [[nodiscard]] ExitStatuses& allowed_exits() const { return head_->allowed_exits; }
   [[nodiscard]] bool empty() const { return head_->size.load(std::memory_order_relaxed) == 0; }
   void Add(cmapsim_kind kind, std::string_view file, int line, std::string_view message,
-           std::string_view handle_notes = {});
+           std::string_view origin_notes = {});
   [[nodiscard]] std::vector<Report> Read() const;
   void Note(cmapsim_topic topic, std::string_view text);
   [[nodiscard]] bool HasNote(cmapsim_topic topic) const { return head_->note_sizes[topic] > 0; }
@@ -82,6 +87,7 @@ class Reports {
     std::atomic<uint32_t> size;  // bytes of complete records after the head
     std::atomic<bool> copy;
     bool is_refused;
+    ExitStatuses allowed_exits;
     size_t plan_size;
     std::array<size_t, kTopics> note_sizes;
   };

@@ -14,13 +14,12 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
-#include <unordered_set>
 #include <utility>
 
 #include "sim/core/error_or.h"
 #include "sim/core/process/files.h"
 #include "sim/injection/counted/world_client.h"
-#include "testing/unit/engines/test_engine.h"
+#include "testing/unit/leaks/leaked_memory.h"
 #include "testing/unit/refusal.h"
 
 // ThreadSanitizer's fstat calls our __fxstat, so that must call our own fstat.
@@ -131,36 +130,6 @@ void PrepareThreadSanitizer() {
   if (pthread_create(&thread, nullptr, nothing, nullptr) == 0) pthread_join(thread, nullptr);
 }
 
-// LeakSanitizer -----------------------------------------------------------------------------------
-
-// The blocks that the body has allocated and not freed. Their addresses are inverted, so that the
-// sanitizer does not take them for references. Null: allocations are not watched.
-std::unordered_set<uintptr_t>* g_body_blocks = nullptr;
-
-void OnAllocation(const volatile void* block, size_t /*size*/) {
-  if (CallerInBody() != Caller::kClient) return;
-  const EngineScope harness;
-  const UntimedCalls unnoticed;
-  if (g_test_engine->IsAllocatingForLibcmap()) {
-    g_program->lsan_ignore(const_cast<const void*>(block));  // its leaks are not the client's
-  } else {
-    g_body_blocks->insert(~reinterpret_cast<uintptr_t>(block));
-  }
-}
-
-void OnFree(const volatile void* block) {
-  if (CallerInBody() != Caller::kClient) return;
-  const EngineScope harness;
-  const UntimedCalls unnoticed;
-  g_body_blocks->erase(~reinterpret_cast<uintptr_t>(block));
-}
-
-// A pointer that the body's dead frames have left there would hide its leak.
-[[gnu::noinline]] void ClearStackBelow() {
-  std::array<char, 32 << 10> stack;
-  explicit_bzero(stack.data(), stack.size());
-}
-
 }  // namespace
 
 void PrepareSanitizers(const cmapsim_program* program) {
@@ -173,6 +142,7 @@ void PrepareSanitizers(const cmapsim_program* program) {
         "the program itself with -fsanitize, and start it without --env=CMAPSIM_TESTS=1");
   }
   if (program->tsan_acquire != nullptr) PrepareThreadSanitizer();
+  WatchAllocationsOfProgram(program);
 }
 
 bool HasThreadSanitizer() { return g_program->tsan_acquire != nullptr; }
@@ -204,21 +174,6 @@ void RemoveReportsOfDeathTests(std::vector<SanitizerReport>& reports) {
     const auto same = std::ranges::find(reports, expected.summary, &SanitizerReport::summary);
     if (same != reports.end()) reports.erase(same);
   }
-}
-
-void WatchAllocations() {
-  if (g_program->lsan_check == nullptr) return;
-  g_body_blocks = new std::unordered_set<uintptr_t>;
-  if (g_program->install_hooks(&OnAllocation, &OnFree) == 0)
-    RefuseTests("cannot install allocation hooks: LeakSanitizer's limit on hooks has been reached");
-}
-
-bool HasLeakedMemory() {
-  // The check takes longer than most tests.
-  if (g_body_blocks == nullptr || g_body_blocks->empty()) return false;
-  const UntimedCalls unnoticed;
-  ClearStackBelow();
-  return g_program->lsan_check() != 0;
 }
 
 void ExitThroughSanitizers(int status) {

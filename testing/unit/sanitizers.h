@@ -1,8 +1,7 @@
 // Makes the sanitizers of a test program work in the processes of its bodies.
 //
 //   PrepareSanitizers(program);     // once, before main
-//   WatchAllocations();             // in the body's process, before the body
-//   ExitThroughSanitizers(HasLeakedMemory() ? kLeakStatus : 0);
+//   ExitThroughSanitizers(0);       // in the body's process
 #pragma once
 
 #include <string>
@@ -13,8 +12,6 @@
 
 namespace cmapsim {
 inline namespace unit {
-
-inline constexpr int kLeakStatus = 23;  // as LeakSanitizer's own
 
 // Refuses a sanitizer that would miss defects. It may execute the program again.
 void PrepareSanitizers(const cmapsim_program* program);
@@ -29,10 +26,6 @@ void PrepareSanitizers(const cmapsim_program* program);
 std::string TakeHookedOutput();
 // A death test of GoogleTest may expect a report. Call this after each test in a world.
 void RemoveReportsOfDeathTests(std::vector<SanitizerReport>& reports);
-
-void WatchAllocations();
-// Whether LeakSanitizer has found a leak. It has then printed its report.
-[[nodiscard]] bool HasLeakedMemory();
 
 // As _exit(2), but ThreadSanitizer replaces the status 0 if it has reported something.
 [[noreturn]] void ExitThroughSanitizers(int status);

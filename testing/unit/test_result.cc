@@ -13,6 +13,7 @@
 #include "sim/runtime/calls/traced_handles.h"
 #include "sim/runtime/report/failure_report.h"
 #include "sim/runtime/report/plan_record.h"
+#include "sim/world/bounds.h"
 #include "sim/world/memory/memory_limit.h"
 #include "testing/unit/engines/body_process.h"
 
@@ -37,7 +38,8 @@ std::string MeaningOfEnding(const TraceEnding& ending) {
     case EndingKind::kLivelock:
       return "The test is in a busy loop that makes calls but never waits";
     case EndingKind::kHang:
-      return "The test ran for too long without making a system call";
+      return std::string("The test ran for too long without making a system call (set ") +
+             kCpuLimitVariable + "=DURATION to change the limit, or 0 to disable it)";
     case EndingKind::kCrash:
       return "The test was killed by a signal";
     case EndingKind::kUntil:
@@ -87,6 +89,9 @@ void TestResult::AddEnding() {
   const bool has_report = !end_.sanitizer_reports.empty();
   // The status is 0 after a report of a child process, or of a sanitizer that recovers like UBSan.
   if (has_finished && end_.status == 0 && !has_report) return;
+  const auto status = ParseNumber<uint8_t>(ending->detail);
+  if (ending->kind == EndingKind::kExit && status && end_.allowed_exits[*status] && !has_report)
+    return;
   const bool skipped = !end_.reports.empty() && end_.reports.back().kind == CMAPSIM_SKIPPED;
   if (skipped && ending->detail == kLongjmp && !has_report) return;
   std::string message = ExplanationOf(end_);

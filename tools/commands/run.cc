@@ -217,6 +217,10 @@ int RunOwnTests(const RunOptions& options, const std::string& program,
   if (!WritableDirectories().empty()) variables.push_back(WritableVariable());
   if (!MemoryLimitWords().empty())
     variables.push_back(std::string(kMemoryLimitVariable) + "=" + MemoryLimitText());
+  if (const auto bounds = BoundsOf(options.bounds, Plan(), /*real_time=*/false); !bounds)
+    return FailWith(bounds.error());
+  if (const std::string& limit = options.bounds.cpu_limit; !limit.empty())
+    variables.push_back(std::string(kCpuLimitVariable) + "=" + limit);
   TestProgram tests = {.preload = *preload,
                        .program = program,
                        .arguments = options.program,

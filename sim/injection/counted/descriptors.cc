@@ -64,16 +64,16 @@ ssize_t TransferMessage(Faults injected, std::optional<Source> source, msghdr& m
 }
 
 // The calls on a duplicate are counted if those on the original are.
-void NoteDuplicate(LibcCall call, int original, int duplicate) {
+void NoteDuplicate(int original, int duplicate) {
   if (!IsCounted(original)) return SetUncounted(duplicate);
-  if (duplicate != original) SetCounted(duplicate, call);
+  if (duplicate != original) SetCounted(duplicate);
 }
 
 template <typename RealCall>
 int DuplicateOntoNumber(LibcCall id, int fd, int at, RealCall real) {
   if (InWorld() && !IsCounted(fd) && !IsCounted(at)) return real({});
   const int result = Always(id, fd, real);
-  if (result >= 0 && InWorld()) NoteDuplicate(id, fd, at);
+  if (result >= 0 && InWorld()) NoteDuplicate(fd, at);
   return result;
 }
 
@@ -124,7 +124,7 @@ int fcntl(int fd, int command, ...) {
   return OnDescriptor(LibcCall::fcntl, fd, [&](Faults) {
     const int result = Real().fcntl(fd, command, argument);
     const bool duplicates = command == F_DUPFD || command == F_DUPFD_CLOEXEC;
-    if (duplicates && result >= 0 && InWorld()) NoteDuplicate(LibcCall::fcntl, fd, result);
+    if (duplicates && result >= 0 && InWorld()) NoteDuplicate(fd, result);
     return result;
   });
 }
@@ -186,10 +186,13 @@ int posix_fallocate(int fd, off_t offset, off_t size) {
 }
 
 int pipe(int fds[2]) noexcept {
-  if (IsCalledBySanitizer()) return Real().pipe(fds);
+  if (IsCalledBySanitizer()) {
+    const HarnessScope harness;  // so that it is no leak of a test
+    return Real().pipe(fds);
+  }
   return Always(LibcCall::pipe, 0, [&](Faults) {
     const int result = Real().pipe(fds);
-    if (result == 0 && InWorld()) SetPairCounted(fds, LibcCall::pipe);
+    if (result == 0 && InWorld()) SetPairCounted(fds);
     return result;
   });
 }

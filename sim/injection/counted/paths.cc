@@ -77,8 +77,7 @@ DIR* opendir(const char* path) {
     stream = Real().opendir(path);
     return stream == nullptr ? -1 : 0;
   };
-  if (Counted(LibcCall::opendir, real, at.text) == 0 && InWorld())
-    SetCounted(dirfd(stream), LibcCall::opendir);
+  if (Counted(LibcCall::opendir, real, at.text) == 0 && InWorld()) SetCounted(dirfd(stream));
   return stream;
 }
 

@@ -18,8 +18,7 @@ Result RecordEffectOf([[maybe_unused]] LibcCall call, Result result,
                       [[maybe_unused]] Given... given) {
   if constexpr ((std::is_same_v<Given, int*> || ...)) {
     const bool opens = call == LibcCall::pipe2 || call == LibcCall::socketpair;
-    if (opens && result == 0 && InWorld())
-      SetPairCounted(std::get<int*>(std::tuple(given...)), call);
+    if (opens && result == 0 && InWorld()) SetPairCounted(std::get<int*>(std::tuple(given...)));
   }
   if constexpr ((std::is_same_v<Given, struct epoll_event*> || ...)) {
     if (result == 0 && (InWorld() || (InClient() && g_real_client.faults)))

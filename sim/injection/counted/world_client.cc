@@ -208,18 +208,17 @@ UntimedCalls::~UntimedCalls() {
   RunningThread().keeps_turn = keeps_turn_;
 }
 
-void SetCounted(int fd, LibcCall opener) {
-  static_assert(kLibcCallCount < UINT8_MAX);
+void SetCounted(int fd) {
   auto& all = g_world_client->counted_fds;
   if (fd < 0 || static_cast<size_t>(fd) >= all.size()) return;
   if (!IsCounted(fd) && IsMainProcessOfProgram()) ++TheProgram().open_fds;
-  all[static_cast<size_t>(fd)] = static_cast<uint8_t>(static_cast<int>(opener) + 1);
+  all[static_cast<size_t>(fd)] = true;
 }
 
 void SetUncounted(int fd) {
   if (!IsCounted(fd)) return;
   if (IsMainProcessOfProgram()) --TheProgram().open_fds;
-  g_world_client->counted_fds[static_cast<size_t>(fd)] = 0;
+  g_world_client->counted_fds[static_cast<size_t>(fd)] = false;
 }
 
 TraceWriter& WorldLine(char mark) {
@@ -335,7 +334,7 @@ void EndLibcmapCall() {
 }
 
 void NoteRealCall(LibcCall call, const char* path, int64_t result) {
-  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), call);
+  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result));
   if (TraceWriter* const line = WorldLine(call)) line->Word(path).Field("result", result).End();
 }
 
@@ -344,7 +343,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result) {
     ++g_world_client->program.processes;
     return;
   }
-  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result), call);
+  if (result >= 0 && ReturnsNewDescriptor(call)) SetCounted(static_cast<int>(result));
   if (call == LibcCall::send) g_world_client->last_send_was_refused = result == -EAGAIN;
   // Leave the line of mmap to descriptors.cc, because its result, an address, must not be traced.
   TraceWriter* const line = call == LibcCall::mmap ? nullptr : WorldLine(call);
@@ -398,9 +397,9 @@ int ReportAllReadyInEpoll(int epoll, struct epoll_event* events, int most, short
 
 void ScheduleTurns(const Plan& plan) { OwnTurns().BeginRun(plan); }
 
-void SetPairCounted(const int* fds, LibcCall opener) {
-  SetCounted(fds[0], opener);
-  SetCounted(fds[1], opener);
+void SetPairCounted(const int* fds) {
+  SetCounted(fds[0]);
+  SetCounted(fds[1]);
 }
 
 int StartInWorld(pthread_t* thread, const pthread_attr_t* attributes, void* (*start)(void*),

@@ -40,13 +40,13 @@ struct WorldClient {
   SharedState& shared;
   TraceWriter trace;
   NamedProgram& program;
-  bool traces;                                 // whether the trace has the host level
-  bool lists_calls;                            // a line before each call has its number
-  Plan plan;                                   // the faults, as FaultsOf gave them
-  size_t faults_size;                          // their size then; it changes when a guest adds some
-  Injector of_first{trace};                    // faults without `process`
-  Injector of_program{trace};                  // faults that name this program
-  std::array<uint8_t, 1 << 16> counted_fds{};  // by descriptor: 0, or 1 + OpenerOf
+  bool traces;                              // whether the trace has the host level
+  bool lists_calls;                         // a line before each call has its number
+  Plan plan;                                // the faults, as FaultsOf gave them
+  size_t faults_size;                       // their size then; it changes when a guest adds some
+  Injector of_first{trace};                 // faults without `process`
+  Injector of_program{trace};               // faults that name this program
+  std::array<bool, 1 << 16> counted_fds{};  // by descriptor
   std::map<uintptr_t, GuestMapping> mappings = {};  // by address
   int32_t last_task = 0;
   int64_t calls = 0;                       // of the first process
@@ -109,15 +109,10 @@ inline void NoteExit() {
 // Whether the virtual host would carry out calls on this descriptor. Only such calls are counted.
 [[nodiscard]] inline bool IsCounted(int fd) {
   const auto& counted = g_world_client->counted_fds;
-  return fd >= 0 && static_cast<size_t>(fd) < counted.size() &&
-         counted[static_cast<size_t>(fd)] != 0;
+  return fd >= 0 && static_cast<size_t>(fd) < counted.size() && counted[static_cast<size_t>(fd)];
 }
-// The call that has created a descriptor that IsCounted.
-[[nodiscard]] inline LibcCall OpenerOf(int fd) {
-  return static_cast<LibcCall>(g_world_client->counted_fds[static_cast<size_t>(fd)] - 1);
-}
-// Counts the calls on a descriptor that `opener` has created.
-void SetCounted(int fd, LibcCall opener);
+// Counts the calls on a new descriptor.
+void SetCounted(int fd);
 // Stops counting them, when the descriptor is closed.
 void SetUncounted(int fd);
 
@@ -158,7 +153,7 @@ void NoteRealCall(LibcCall call, const int64_t* argument, int64_t result);
 // The same for a call on a path: writes its line, and remembers a descriptor that it has opened.
 void NoteRealCall(LibcCall call, const char* path, int64_t result);
 // Marks the two descriptors of a new pipe or pair of sockets as counted.
-void SetPairCounted(const int* fds, LibcCall opener);
+void SetPairCounted(const int* fds);
 // Records a mapping after mmap(2) (`is_there`), or forgets it after munmap(2), to detect leaks.
 void NoteMapping(const void* address, size_t size, bool is_there, bool has_file = false);
 // Records after epoll_ctl(2) which descriptors an epoll watches, for ReportAllReadyInEpoll.

@@ -1,4 +1,5 @@
-// Part of cmapsim/rapidcheck.hpp: records where a property's cases run, and counts their faults.
+// Part of cmapsim/rapidcheck.hpp: records where a property's cases run, counts their faults and
+// exits, and finds a property whose cases have tested nothing.
 #pragma once
 
 #include <rapidcheck.h>
@@ -11,6 +12,8 @@
 #include <sstream>
 #include <string>
 #include <typeinfo>
+#include <algorithm>
+#include <vector>
 
 namespace cmapsim {
 namespace internal {
@@ -29,8 +32,9 @@ class PropertySummary {
 #endif
     if (summary.body_ != body || summary.test_ != TheFrameworks().ended_tests) {
       summary.Print();
-      summary.has_failed_ = false;
+      summary.has_failed_ = summary.has_hung_ = false;
       summary.why_worlds_.clear();
+      summary.problem_.clear();
       summary.body_ = body;
       summary.test_ = TheFrameworks().ended_tests;
     }
@@ -38,21 +42,62 @@ class PropertySummary {
   }
   ~PropertySummary() { Print(); }
 
-  bool needs_worlds() const { return !why_worlds_.empty(); }
+  // The function that runs the next case.
+  decltype(&cmapsim_run) runner() const {
+    if (has_hung_) return &cmapsim_run_case_after_hang;
+    return needs_worlds() ? &cmapsim_run_case_in_world : &cmapsim_run_case;
+  }
 
-  void Count(rc::detail::CaseResult::Type end, const std::string& trace, const std::string& why_worlds) {
-    if (!needs_worlds()) why_worlds_ = why_worlds;
+  // Counts the case that has just run. Returns why the property as a whole fails, if it does.
+  std::string Count(rc::detail::CaseResult::Type end, const Result& result) {
+    if (!needs_worlds()) why_worlds_ = Noted(CMAPSIM_NOTE_WORLD);
     if (end == rc::detail::CaseResult::Type::Failure) {
-      has_failed_ = true;
-      Forget();
+      has_hung_ = has_hung_ || result.ending == "hang";
+      Fail();
     }
-    if (end != rc::detail::CaseResult::Type::Success) return;
-    for (const std::string& name : NamesIn(trace)) ++cases_with_[name];
+    if (end != rc::detail::CaseResult::Type::Success) return {};
+    const bool has_exited = !result.skipped && result.ending.compare(0, 5, "exit ") == 0;
+    const std::vector<std::string> unreached = UnreachedFaults();
+    // RapidCheck shrinks a failed case and runs it again, so a case like it must fail too.
+    if (!problem_.empty()) return (unreached_.empty() ? has_exited : Has(unreached, unreached_[0])) ? problem_ : "";
+
+    for (const std::string& name : NamesIn(result.trace)) ++cases_with_[name];
     if (!needs_worlds()) ++hosted_cases_;
-    if (++cases_ == rc::detail::configuration().testParams.maxSuccess) Print();
+    if (has_exited) ++exits_;
+    if (cases_ == 0) unreached_ = unreached;
+    const auto is_reached = [&](const std::string& fault) { return !Has(unreached, fault); };
+    unreached_.erase(std::remove_if(unreached_.begin(), unreached_.end(), is_reached), unreached_.end());
+    if (++cases_ < rc::detail::configuration().testParams.maxSuccess) return {};
+    if (!has_failed_ && cases_ >= kFewestJudged) problem_ = WhatWasNotTested();
+    problem_.empty() ? Print() : Fail();
+    return problem_;
   }
 
  private:
+  static constexpr int kFewestJudged = 20;  // fewer cases may miss a fault by chance
+
+  bool needs_worlds() const { return !why_worlds_.empty(); }
+
+  static bool Has(const std::vector<std::string>& all, const std::string& one) {
+    return std::find(all.begin(), all.end(), one) != all.end();
+  }
+
+  static std::vector<std::string> UnreachedFaults() {
+    std::vector<std::string> faults;
+    std::istringstream note(Noted(CMAPSIM_NOTE_UNREACHED));
+    for (std::string fault; std::getline(note, fault, '\0');) faults.push_back(fault);
+    return faults;
+  }
+
+  std::string WhatWasNotTested() const {
+    const std::string all = "All " + std::to_string(cases_) + " cases of the property ";
+    if (!unreached_.empty()) {
+      return all + "requested the fault " + unreached_[0] +
+             ", but it was never injected. If that is intended, call AllowUnreachedFaults().";
+    }
+    return exits_ == cases_ ? all + "exited, so none reached the end of the test body." : "";
+  }
+
   // "5 * 0 host.poll.errno nth=2" gives "host.*.errno".
   static std::set<std::string> NamesIn(const std::string& trace) {
     std::set<std::string> names;
@@ -73,6 +118,7 @@ class PropertySummary {
     if (cases_ == rc::detail::configuration().testParams.maxSuccess || (cases_ > 0 && !has_failed_)) {
       std::cerr << "cmapsim: cases on the virtual host: " << hosted_cases_;
       if (needs_worlds()) std::cerr << "; in worlds: " << cases_ - hosted_cases_ << ", because " << why_worlds_;
+      if (exits_ > 0) std::cerr << "\ncmapsim: cases that ended with an allowed exit: " << exits_;
       std::cerr << "\ncmapsim: faults injected in " << cases_ << (cases_ == 1 ? " case" : " cases")
                 << (cases_with_.empty() ? ": none" : " (number of cases per fault):") << "\n";
       for (const auto& one : cases_with_) std::cerr << "  " << one.first << " " << one.second << "\n";
@@ -81,18 +127,27 @@ class PropertySummary {
     if (!has_failed_) why_worlds_.clear();  // shrinking stays in worlds
   }
 
+  void Fail() {
+    has_failed_ = true;
+    Forget();
+  }
+
   void Forget() {
-    cases_ = hosted_cases_ = 0;
+    cases_ = hosted_cases_ = exits_ = 0;
     cases_with_.clear();
   }
 
   const void* body_ = nullptr;
   int test_ = 0;
   bool has_failed_ = false;  // if so, passing cases may be shrinking attempts
+  bool has_hung_ = false;
   int cases_ = 0;
+  int exits_ = 0;
   int hosted_cases_ = 0;
   std::string why_worlds_;  // empty: the cases run on the virtual host
   std::map<std::string, int> cases_with_;  // by fault
+  std::vector<std::string> unreached_;  // by all cases so far
+  std::string problem_;  // from WhatWasNotTested
 };
 
 }  // namespace internal

@@ -71,8 +71,10 @@ struct Fault {
 
   void Inject() const {
     if (signal != 0) CatchSignal(signal, signal_flags);
-    if (after.count() == 0) return cmapsim::Inject(fault, nth);
-    After(after, [text = fault] { InjectNow(text); });
+    // The test need not reach a generated fault.
+    const std::string text = fault.find("optional") == fault.npos ? fault + ", optional: true" : fault;
+    if (after.count() == 0) return cmapsim::Inject(text, nth);
+    After(after, [text] { InjectNow(text); });
   }
 };
 
@@ -230,21 +232,27 @@ void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::
 // Runs a test body as one case of the enclosing property, with its own simulated corosync. The body
 // can use RapidCheck's and GoogleTest's macros, and CMAPSIM_CHECK. When a property passes, a
 // summary on standard error shows where its cases ran and which faults were injected.
+//
+// The last case fails if every case has exited, or has requested a fault that none has reached.
 inline void Property(const std::function<void()>& body) {
   internal::PropertySummary& summary = internal::PropertySummary::Of(body);
-  const auto with_faults = [&body] {
-    AllowUnreachedFaults();
+  const auto as_case = [&body] {
+    internal::Mark(CMAPSIM_NOTE_PROPERTY);
     body();
   };
-  const internal::Outcome outcome = internal::RunBody(
-      "property", with_faults, summary.needs_worlds() ? &cmapsim_run_case_in_world : &cmapsim_run_case);
+  internal::Outcome outcome = internal::RunBody("property", as_case, summary.runner());
+  const std::string problem = summary.Count(internal::CaseOf(outcome).type, outcome.result);
+  if (!problem.empty()) {
+    outcome.result.passed = false;
+    outcome.result.message = problem;
+    outcome.result.failures = {{CMAPSIM_FAILED, "", 0, problem}};
+  }
   // A failed RC_ASSERT fails only the case, because a test may expect rc::check to fail. No test
   // expects any other failure, such as a crash, so that also fails the current GoogleTest test.
   if (outcome.by_googletest || (!outcome.result.passed && !outcome.by_rapidcheck)) {
     internal::TellTest(outcome);
   }
   const rc::detail::CaseResult end = internal::CaseOf(outcome);
-  summary.Count(end.type, outcome.result.trace, internal::Noted(CMAPSIM_NOTE_WORLD));
   if (end.type != rc::detail::CaseResult::Type::Success) throw rc::detail::CaseResult(end);
 }
 

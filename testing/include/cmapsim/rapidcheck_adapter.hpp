@@ -56,6 +56,7 @@ class RapidCheckAdapter : public rc::detail::PropertyContext, private std::strea
     try {
       throw;
     } catch (const CaseResult& end) {
+      if (end.type == Type::Success) cmapsim_allow_leaks();  // RC_SUCCEED skips the clean-up
       return Get().reportResult(end);
     } catch (...) {
       return false;

@@ -88,6 +88,9 @@ const struct cmapsim_result* cmapsim_run_case(const char* name, void (*body)(voi
 /* Like cmapsim_run_case, but always uses a world. A case changes no real file on either engine. */
 const struct cmapsim_result* cmapsim_run_case_in_world(const char* name,
                                                        void (*body)(void* context), void* context);
+/* Like cmapsim_run_case_in_world, with a CPU limit of at most 2 s. It is used to shrink a hang. */
+const struct cmapsim_result* cmapsim_run_case_after_hang(const char* name,
+                                                         void (*body)(void* context), void* context);
 
 /* For test framework adapters. The functions below work only inside a test body. If one is called
  * elsewhere, it calls this handler, which must fail the current test and not return. Without a
@@ -119,7 +122,8 @@ enum cmapsim_topic {
   CMAPSIM_NOTE_TAGS = 3,       /* the tags from RC_TAG */
   CMAPSIM_NOTE_PROPERTY = 4,   /* non-empty if the test is a case of a property */
   CMAPSIM_NOTE_STEPS = 5,      /* internal: the arguments of steps, for the report */
-  CMAPSIM_NOTE_WORLD = 6       /* why cmapsim_run_case had to use a world */
+  CMAPSIM_NOTE_WORLD = 6,      /* why cmapsim_run_case had to use a world */
+  CMAPSIM_NOTE_UNREACHED = 7   /* the faults that a case did not reach; a null byte ends each */
 };
 /* Appends to the note for this topic, which can hold up to 1 MiB. */
 void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size);
@@ -205,8 +209,8 @@ enum cmapsim_service_state cmapsim_state(void);
  * is required if the function has no key argument. If two errors or two signals select the same
  * call, the later one takes precedence.
  *
- * The test fails if it returns and a fault was never injected, unless that fault's `nth` is
- * CMAPSIM_ALWAYS or the test is a case of a property. */
+ * A unit test fails if it returns and a fault was never injected, unless that fault's `nth` is
+ * CMAPSIM_ALWAYS. A property fails if every case requests the fault, and none reaches it. */
 
 #define CMAPSIM_ALWAYS 0
 /* Makes the call return this cs_error_t, without any effect and without writing its outputs. If
@@ -235,9 +239,8 @@ const char* cmapsim_function_name(void (*function)(void));
  *
  *   cmapsim_inject("host.connect.errno, errno: EACCES, process: corosync-cmapctl", 1);
  *
- * The test fails if it returns and one of its faults was never injected. This rule does not apply
- * in a property, to a fault with `nth` 0 or `optional: true`, or to the faults of a generated
- * plan. */
+ * The rules above for a fault that is never injected apply here too, except to a fault with
+ * `optional: true` and to the faults of a generated plan. */
 void cmapsim_inject(const char* fault, int64_t nth);
 /* Injects service.process.kill, service.process.restart or service.connection.close immediately,
  * even if the clients are idle. The injection counts as a request, and service.connection.close
@@ -246,8 +249,8 @@ void cmapsim_inject(const char* fault, int64_t nth);
  * The fault is deferred to the next request if no client is connected, with the real corosync, and
  * with the socket transport, where libqb would never wake a client that is polling. */
 void cmapsim_inject_now(const char* fault);
-/* Lets this test pass even if a fault is never injected. It may be called before
- * cmapsim_load_plan. */
+/* Lets this test pass even if a fault is never injected, or if a step of its plan never happens or
+ * is refused. It may be called before cmapsim_load_plan. */
 void cmapsim_allow_unreached_faults(void);
 
 /* For fault generators, such as those in cmapsim/rapidcheck.hpp. cmapsim_fair_fault enumerates the
@@ -277,20 +280,39 @@ void cmapsim_advance(int64_t duration_ns);
  * ends first. */
 void cmapsim_after(int64_t delay_ns, void (*function)(void* context), void* context);
 
-/* Plans, traces and leaks --------------------------------------------------------------------- */
+/* Plans, traces, leaks and exits -------------------------------------------------------------- */
 
 /* Applies a plan's initial keys, transport, faults, schedule and external steps to the test. This
  * must be the first call in the test. If a real corosync has to be restarted for the plan, the test
- * body is restarted too. A relative path is resolved against the working directory. */
+ * body is restarted too. A relative path is resolved against the working directory.
+ *
+ * A unit test fails if a step never happens, is refused or has no effect, unless the step has
+ * `optional: true` or the plan is generated. */
 void cmapsim_load_plan(const char* path);
 /* Like cmapsim_load_plan, but takes the text of the plan. */
 void cmapsim_use_plan(const char* plan);
 /* Returns the trace so far. */
 const char* cmapsim_trace(void);
-/* Disables the leak check for this test. By default, a test fails if it leaks a connection, file
- * descriptor, mapping, file, thread or child process, or if LeakSanitizer finds a memory leak.
- * Leaks in libcmap or libqb themselves are not reported. */
+
+/* By default, a test fails if it leaks any of these. A descriptor or thread does not count if an
+ * installed library that does not use corosync has created it, such as GLib or libqb. */
+enum cmapsim_leak {
+  CMAPSIM_LEAK_CONNECTIONS = 1, /* to corosync, whoever has opened them */
+  CMAPSIM_LEAK_DESCRIPTORS = 2,
+  CMAPSIM_LEAK_FILES = 4, /* in /dev/shm */
+  CMAPSIM_LEAK_THREADS = 8,
+  CMAPSIM_LEAK_PROCESSES = 16,
+  CMAPSIM_LEAK_MEMORY = 32, /* only with LeakSanitizer */
+  CMAPSIM_LEAK_ALL = 63
+};
+/* Lets this test leak these kinds: CMAPSIM_LEAK_THREADS | CMAPSIM_LEAK_MEMORY. */
+void cmapsim_allow_leaks_of(int kinds);
+/* Lets this test leak anything. */
 void cmapsim_allow_leaks(void);
+
+/* Lets this test pass if its process exits with this status. It is then not checked for leaks. Call
+ * the function once for each status. A property fails if all of its cases exit. */
+void cmapsim_allow_exit(int status);
 
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -171,6 +171,7 @@ inline void After(std::chrono::nanoseconds delay, std::function<void()> function
 inline void LoadPlan(const std::string& path) { cmapsim_load_plan(path.c_str()); }
 inline void UsePlan(const std::string& plan) { cmapsim_use_plan(plan.c_str()); }
 inline std::string Trace() { return cmapsim_trace(); }
-inline void AllowLeaks() { cmapsim_allow_leaks(); }
+inline void AllowLeaks(int kinds = CMAPSIM_LEAK_ALL) { cmapsim_allow_leaks_of(kinds); }
+inline void AllowExit(int status) { cmapsim_allow_exit(status); }
 
 }  // namespace cmapsim

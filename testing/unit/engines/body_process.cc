@@ -12,8 +12,10 @@
 #include "sim/core/error_or.h"
 #include "sim/core/machine/sizes.h"
 #include "sim/core/process/process.h"
+#include "sim/plan/yaml/duration_problem.h"
+#include "sim/world/bounds.h"
 #include "sim/world/memory/memory_limit.h"
-#include "testing/unit/body_leaks.h"
+#include "testing/unit/leaks/body_leaks.h"
 #include "testing/unit/refusal.h"
 
 namespace cmapsim {
@@ -49,10 +51,11 @@ SharedReports::~SharedReports() { munmap(memory(), kReportsSize); }
 
 void SharedReports::CopyTo(BodyEnd& end) const {
   end.reports = Read();
-  for (Report& report : end.reports) report.message += SentencesOnOpeners(report.handle_notes);
+  for (Report& report : end.reports) report.message += SentencesOnOrigins(report.origin_notes);
   end.notes = ReadNotes();
   end.has_copy = has_copy();
   end.is_refused = is_refused();
+  end.allowed_exits = allowed_exits();
 }
 
 CapturedStream::CapturedStream() : fd_(memfd_create("cmapsim-output", MFD_CLOEXEC)) {
@@ -99,6 +102,14 @@ uint64_t MemoryLimitOfTests() {
   const auto bytes = ParseSize(text.empty() ? kDefaultMemoryLimit : text);
   if (!bytes) RefuseTests(std::string(kMemoryLimitVariable) + ": " + SizeProblem(text));
   return *bytes;
+}
+
+Nanos CpuLimitOfTests() {
+  const std::string text = OwnVariable(kCpuLimitVariable);
+  const auto limit_ns = text.empty() ? 20 * kSecond : ParseDuration(text);
+  if (!limit_ns)
+    RefuseTests(std::string(kCpuLimitVariable) + ": \"" + text + "\" " + DurationProblem(text));
+  return *limit_ns;
 }
 
 }  // namespace unit

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "sim/core/time.h"
 #include "testing/unit/forked_body.h"
 #include "testing/unit/reports.h"
 
@@ -48,6 +49,8 @@ void PrepareProcessOfBody(const CapturedStream& errors);
 
 // The memory that a body may use, in bytes; 0: no limit. Ends the program if the variable is wrong.
 [[nodiscard]] uint64_t MemoryLimitOfTests();
+// The same for the CPU time that it may use without a system call.
+[[nodiscard]] Nanos CpuLimitOfTests();
 
 }  // namespace unit
 }  // namespace cmapsim

@@ -33,6 +33,7 @@
 #include "testing/unit/engines/body_process.h"
 #include "testing/unit/engines/host_engine.h"
 #include "testing/unit/engines/hosted_crash.h"
+#include "testing/unit/leaks/leaked_memory.h"
 #include "testing/unit/refusal.h"
 #include "testing/unit/sanitizers.h"
 
@@ -121,7 +122,7 @@ void StayOnThisProcessor() {
   if (g_sanitizer_calls != nullptr) GiveSanitizerRealPipes(engine);
   BeginCoverage();
   Body own(engine, reports, {}, /*is_forked=*/true);
-  WatchAllocations();
+  WatchAllocationsOfBody();
   engine.Run([&] {
     RecordCrashOfCase();
     own.Run(body, context);
@@ -135,12 +136,14 @@ void StayOnThisProcessor() {
 // A world has these limits too, so the real time here decides only where the case runs.
 bool AwaitChild(pid_t child, HostEngine& engine, const auto& has_printed_too_much) {
   constexpr int kLookMs = 50;
-  constexpr int kMostLooksWithoutCall = 100;
+  const Nanos limit_ns = CpuLimitOfTests();
+  const Nanos patience_ns = limit_ns > 0 && limit_ns < 5 * kSecond ? limit_ns : 5 * kSecond;
   pollfd ended = {static_cast<int>(syscall(SYS_pidfd_open, child, 0)), POLLIN, 0};
   if (ended.fd < 0) return false;
   uint64_t calls = 0;
   MemoryGuard memory(MemoryLimitOfTests());
-  for (int looks = 0; looks < kMostLooksWithoutCall && poll(&ended, 1, kLookMs) <= 0; ++looks) {
+  for (int looks = 0; looks * kMillisecond * kLookMs < patience_ns && poll(&ended, 1, kLookMs) <= 0;
+       ++looks) {
     if (has_printed_too_much() || (memory.IsDue() && memory.Check({child}))) break;
     if (std::exchange(calls, engine.CountCalls()) != engine.CountCalls()) looks = 0;
   }

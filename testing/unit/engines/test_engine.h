@@ -4,6 +4,7 @@
 // rules and messages. Call its functions as the harness.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,6 +23,8 @@ inline namespace unit {
 // while it works, so a call takes time.
 inline constexpr Nanos kHorizonOfTests = 30 * kDay;
 inline constexpr Nanos kCallTimeOfTests = 1;
+
+enum class Resource : uint8_t { kDescriptor, kThread };
 
 class TestEngine {
  public:
@@ -61,8 +64,14 @@ class TestEngine {
   // Calls the function as client code, in a new thread. Returns false if that cannot be started.
   [[nodiscard]] virtual bool CallLater(Nanos delay_ns, void (*function)(void*), void* context) = 0;
 
-  // Returns a message for each kind of resource that the body has not released, except memory.
-  [[nodiscard]] virtual std::vector<std::string> Leaks() = 0;
+  // From now on, the engine passes each new descriptor and thread to RecordOrigin (leaks/origins.h).
+  // The virtual host is in another library, so it needs that function as an argument.
+  using OriginRecorder = void (*)(Resource kind, int number, std::string_view call);
+  virtual void WatchCreations(OriginRecorder record) = 0;
+  [[nodiscard]] virtual bool IsOpen(int fd) = 0;
+  // The numbers of the threads that have not ended, except the caller and those of CallLater.
+  [[nodiscard]] virtual std::vector<int> OtherThreads() = 0;
+
   // The body has returned, and its process ends next.
   virtual void NoteReturn() = 0;
   // The body's process ends next, with this ending of its trace.

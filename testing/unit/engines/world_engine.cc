@@ -1,5 +1,6 @@
 #include "testing/unit/engines/world_engine.h"
 
+#include <fcntl.h>
 #include <pthread.h>
 
 #include <iterator>
@@ -17,7 +18,7 @@
 #include "sim/runtime/calls/wrapper.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/kernel/shared/record.h"
-#include "testing/unit/body_leaks.h"
+#include "testing/unit/leaks/world_origins.h"
 #include "testing/unit/sanitizers.h"
 
 namespace cmapsim {
@@ -113,7 +114,19 @@ class WorldEngine final : public TestEngine {
     return true;
   }
 
-  std::vector<std::string> Leaks() override { return LeaksOfBody(later_); }
+  void WatchCreations(OriginRecorder /*record*/) override { WatchCreatingSystemCalls(); }
+  bool IsOpen(int fd) override { return Real().fcntl(fd, F_GETFD) >= 0; }
+  std::vector<int> OtherThreads() override {
+    const Thread& me = RunningThread();
+    std::vector<int> numbers;
+    for (const Thread& thread : UsedThreads()) {
+      if (thread.state != State::kFree && thread.process == me.process && &thread != &me &&
+          !later_.contains(thread.number))
+        numbers.push_back(thread.number);
+    }
+    return numbers;
+  }
+
   void NoteReturn() override {
     NoteLeft(0);
     NoteEnding("finished");

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <bit>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -23,7 +22,6 @@
 #include "sim/host/calls/real_calls.h"
 #include "sim/host/machine/virtual_host.h"
 #include "sim/host/tasks/task_thread.h"
-#include "sim/plan/fairness/leaks.h"
 #include "sim/service/cmap/configuration/configuration.h"
 #include "sim/service/cmap/rules.h"
 #include "sim/service/cmap/store.h"
@@ -43,6 +41,9 @@ struct SharedRun {
 };
 
 constinit SharedRun* g_shared_run = nullptr;
+constinit TestEngine::OriginRecorder g_record_origin = nullptr;
+
+void RecordOriginOfTask(int task) { g_record_origin(Resource::kThread, task, "pthread_create"); }
 
 [[noreturn]] void ExitForWorld(std::string_view lacking) {
   SetClient(Caller::kHarness);
@@ -110,7 +111,12 @@ class VirtualHostEngine final : public HostEngine {
   }
   bool CallLater(Nanos delay_ns, void (*function)(void*), void* context) override;
 
-  std::vector<std::string> Leaks() override;
+  void WatchCreations(OriginRecorder record) override;
+  bool IsOpen(int fd) override {
+    return host_.descriptors().Find(fd) != nullptr || host_.descriptors().IsOwn(fd);
+  }
+  std::vector<int> OtherThreads() override;
+
   void NoteReturn() override { NoteEnding("finished"); }
   void NoteEnding(std::string_view ending) override;
 
@@ -128,10 +134,11 @@ class VirtualHostEngine final : public HostEngine {
   Plan plan_ = WithDefaults({});
   cmap::KeyTable keys_ = cmap::FirstKeysOf(plan_);
   TraceWriter trace_{&g_shared_run->state, g_shared_run->trace.data(), g_shared_run->trace.size()};
-  VirtualHost host_{trace_,
-                    &g_shared_run->state,
-                    ClientCode::kFuzzTarget,
-                    {.lacks = &ExitForWorld, .must_be_exact = true}};
+  VirtualHost host_{
+      trace_,
+      &g_shared_run->state,
+      ClientCode::kFuzzTarget,
+      {.lacks = &ExitForWorld, .must_be_exact = true, .has_started = &RecordOriginOfTask}};
   std::deque<Step> postponed_;
   std::deque<TaskThread> later_threads_;
   std::set<int> later_tasks_;
@@ -260,31 +267,19 @@ bool VirtualHostEngine::CallLater(Nanos delay_ns, void (*function)(void*), void*
   return true;
 }
 
-// These messages are short, because the case is repeated in a world, which describes the leak.
-std::vector<std::string> VirtualHostEngine::Leaks() {
-  const auto threads = std::ranges::count_if(host_.tasks().all(), [this](const auto& task) {
-    return task->number != 0 && !task->finished && !later_tasks_.contains(task->number);
-  });
-  if (threads > 0) return {"The test left " + Count(threads, "thread") + " running."};
-  std::vector<std::string> leaks;
-  bool has_rings = false;
-  if (host_.descriptors().open_count() > 0) {
-    const auto traced = OpenDescriptorsIn(Trace());
-    host_.descriptors().ForEach([&](int fd, const VirtualFile& /*file*/) {
-      const OpenDescriptor open = traced.contains(fd) ? traced.at(fd) : OpenDescriptor{"pipe"};
-      has_rings = has_rings || open.has_rings;
-      if (open.concerns_library) return;
-      leaks.push_back("The test leaked descriptor " + std::to_string(fd) + " (" +
-                      (open.handle.empty() ? open.call : "connection " + open.handle) + ").");
-    });
+// The names of the calls do not matter, because a world repeats a failed case for its report.
+void VirtualHostEngine::WatchCreations(OriginRecorder record) {
+  g_record_origin = record;
+  host_.descriptors().AfterOpen([](int fd) { g_record_origin(Resource::kDescriptor, fd, "open"); });
+}
+
+std::vector<int> VirtualHostEngine::OtherThreads() {
+  std::vector<int> numbers;
+  for (const auto& task : host_.tasks().all()) {
+    if (task->number != 0 && !task->finished && !later_tasks_.contains(task->number))
+      numbers.push_back(task->number);
   }
-  // The rings stay mapped if the client closes libcmap's descriptor without cmap_finalize.
-  size_t mappings = host_.client_mappings().size();
-  for (int i = 0; i < host_.service().connection_count(); ++i)
-    mappings += static_cast<size_t>(std::popcount(host_.service().connection(i).mapped));
-  if (mappings > 0 && !has_rings)
-    leaks.push_back("The test leaked " + Count(mappings, "mapping") + ".");
-  return leaks;
+  return numbers;
 }
 
 void VirtualHostEngine::NoteEnding(std::string_view ending) {

@@ -97,7 +97,7 @@ void AddBoundOptions(CommandLine& run, BoundOptions& options) {
                 "waiting; 0 for no limit (default: 20000000)");
   run.AddOption("--cpu-limit", "DURATION", options.cpu_limit,
                 "End the run when the program uses this much CPU time without making an interposed "
-                "call; 0 for no limit (default: 1m)");
+                "call; 0 for no limit (default: 1m, or 20s for each test of a test program)");
   run.AddOption("--real-limit", "DURATION", options.real_limit,
                 "End the run with status 2 after this much real time; 0 for no limit (default: "
                 "10m, or no limit with --real-time)");

@@ -82,8 +82,8 @@ void DeclareRunRules(CommandLine& line) {
        "--same-as", "--core"},
       {kWithTestProgram},
       "each test runs in a separate world; call cmapsim_load_plan in a test, or set CMAPSIM_TRACE");
-  line.Excludes({"--call-limit", "--cpu-limit", "--real-limit", "--output-limit", "--strict"},
-                {kWithTestProgram}, "each test runs in a separate world")
+  line.Excludes({"--call-limit", "--real-limit", "--output-limit", "--strict"}, {kWithTestProgram},
+                "each test runs in a separate world")
       .OnlyNote();
 }
 

@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# Tests that LeakSanitizer fails a test for the memory of its body, and for no other.
+set -uo pipefail
+# shellcheck source=tools/tests/run_testing.sh
+source tools/tests/run_testing.sh
+gcc -fsanitize=address -o "$work/tests" -Itesting/include testing/tests/leaked_memory.c \
+  "$(find -L testing -name libcmapsim_test.a | head -n 1)" || exit 1
+
+for how in unit case; do
+  test_case "$how: memory from before the fork is no leak"
+  ends 0 "$work/tests" $how keeps
+  expect 1 '77 byte(s) leaked in 1 allocation(s)' "$work/tests" $how loses
+
+  test_case "$how: only CMAPSIM_LEAK_MEMORY allows a leak of memory"
+  ends 0 "$work/tests" $how allows_memory
+  expect 1 '77 byte(s) leaked' "$work/tests" $how allows_descriptors
+done
+finish
