@@ -14,15 +14,6 @@ namespace cmapsim {
 inline namespace report {
 namespace {
 
-// Returns the size of the first character of `text`. 0: XML 1.0 does not allow it.
-size_t CharacterSize(std::string_view text) {
-  const auto character = FirstCharacterOf(text);
-  if (!character) return 0;
-  const char32_t code = character->code;
-  const bool is_control = code < ' ' && code != '\t' && code != '\n' && code != '\r';
-  return is_control || code == 0xFFFE || code == 0xFFFF ? 0 : character->size;
-}
-
 // An XML parser replaces tabs and line ends by spaces if they are not escaped in an attribute.
 constexpr std::string_view kEscaped = "&<>\"\n\t\r";
 constexpr std::string_view kEscapes[] = {"&amp;",  "&lt;",   "&gt;",  "&quot;",
@@ -187,17 +178,6 @@ std::string SuitesOfCheck(const RecordedCheck& report) {
   if (!report.problem.empty()) suite.AddCompleteness(report.problem);
   const std::chrono::duration<double> time = report.search_time + report.shrink_time;
   return suite.Text(time.count());
-}
-
-std::string WithValidCharacters(std::string_view text) {
-  std::string out;
-  while (!text.empty()) {
-    const size_t size = CharacterSize(text);
-    if (size == 0) out += fmt::format("\\x{:02x}", static_cast<unsigned char>(text.front()));
-    out += text.substr(0, size);
-    text.remove_prefix(std::max<size_t>(size, 1));
-  }
-  return out;
 }
 
 std::string XmlText(std::string_view text) {

@@ -39,8 +39,6 @@ inline namespace report {
 
 // The helpers below also serve the JUnit reports of other searches.
 
-// Replaces each byte that XML in UTF-8 does not allow by an escape such as "\xfc".
-[[nodiscard]] std::string WithValidCharacters(std::string_view text);
 // Escapes a text for an element, or for an attribute between quotation marks.
 [[nodiscard]] std::string XmlText(std::string_view text);
 

@@ -2,6 +2,7 @@
 
 #include <iconv.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <locale>
 
@@ -23,6 +24,15 @@ ErrorOr<std::string> FromUtf16(std::string_view bytes) {
   if (unread > 0) return refusal;
   text.resize(text.size() - unused);
   return text;
+}
+
+// Returns the size of the first character of `text`. 0: XML 1.0 does not allow it.
+size_t XmlCharacterSize(std::string_view text) {
+  const auto character = FirstCharacterOf(text);
+  if (!character) return 0;
+  const char32_t code = character->code;
+  const bool is_control = code < ' ' && code != '\t' && code != '\n' && code != '\r';
+  return is_control || code == 0xFFFE || code == 0xFFFF ? 0 : character->size;
 }
 
 }  // namespace
@@ -50,6 +60,19 @@ std::optional<Utf8Character> FirstCharacterOf(std::string_view text) {
   // Before version 13, libstdc++ accepts surrogates.
   if (written == &code || (code >= 0xD800 && code <= 0xDFFF)) return std::nullopt;
   return Utf8Character{code, static_cast<size_t>(end - begin)};
+}
+
+std::string WithValidCharacters(std::string_view text) {
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  std::string out;
+  while (!text.empty()) {
+    const size_t size = XmlCharacterSize(text);
+    const auto byte = static_cast<unsigned char>(text.front());
+    if (size == 0) out += {'\\', 'x', kDigits[byte >> 4], kDigits[byte & 15]};
+    out += text.substr(0, size);
+    text.remove_prefix(std::max<size_t>(size, 1));
+  }
+  return out;
 }
 
 }  // namespace core

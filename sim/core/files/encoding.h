@@ -24,5 +24,8 @@ struct Utf8Character {
 // Returns nothing if the text does not begin with a character of UTF-8.
 [[nodiscard]] std::optional<Utf8Character> FirstCharacterOf(std::string_view text);
 
+// Replaces each byte that XML in UTF-8 does not allow by an escape such as "\xfc".
+[[nodiscard]] std::string WithValidCharacters(std::string_view text);
+
 }  // namespace core
 }  // namespace cmapsim

@@ -7,8 +7,8 @@
 #include <fstream>
 #include <string_view>
 
-#include "conformance/report/junit.h"
 #include "sim/core/files/atomic_file.h"
+#include "sim/core/files/encoding.h"
 #include "sim/core/text.h"
 
 namespace cmapsim {
