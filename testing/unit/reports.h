@@ -24,7 +24,7 @@ namespace cmapsim {
 inline namespace unit {
 
 inline constexpr size_t kRecordsSize = size_t{1} << 20;
-inline constexpr size_t kTopics = CMAPSIM_NOTE_WORLD + 1;
+inline constexpr size_t kTopics = CMAPSIM_NOTE_FRAMEWORK + 1;
 inline constexpr size_t kNoteSize = size_t{1} << 20;
 // The text of a plan stands behind the records. The notes follow, so a long log displaces no
 // failure.

@@ -74,6 +74,15 @@ struct cmapsim_result {
   const char* trace;
   size_t failure_count;
   const struct cmapsim_failure* failures;
+  /* `message` without the excerpt of the trace. */
+  const char* summary;
+  /* If the test's only failure is that it exited or was killed, one of these fields has the exit
+   * status or the signal. Otherwise they are -1 and 0. */
+  int exit_status;
+  int signal;
+  /* The test's standard error, if the test ended abnormally. It is then not printed, because
+   * `message` quotes its end. Otherwise it is printed, and this field is "". */
+  const char* errors;
 };
 
 /* Runs a test body and returns its result, even if it crashes. The result is valid until the next
@@ -119,7 +128,8 @@ enum cmapsim_topic {
   CMAPSIM_NOTE_TAGS = 3,       /* the tags from RC_TAG */
   CMAPSIM_NOTE_PROPERTY = 4,   /* non-empty if the test is a case of a property */
   CMAPSIM_NOTE_STEPS = 5,      /* internal: the arguments of steps, for the report */
-  CMAPSIM_NOTE_WORLD = 6       /* why cmapsim_run_case had to use a world */
+  CMAPSIM_NOTE_WORLD = 6,      /* why cmapsim_run_case had to use a world */
+  CMAPSIM_NOTE_FRAMEWORK = 7   /* other results, in a format that the framework's adapter defines */
 };
 /* Appends to the note for this topic, which can hold up to 1 MiB. */
 void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size);
