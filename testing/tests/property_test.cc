@@ -80,13 +80,13 @@ TEST(Property, GivesRapidCheckWhatItsMacrosSay) {
     EXPECT_EQ(passed.result.type, Type::Success);
     EXPECT_EQ(passed.tags, (std::vector<std::string>{"1", "2", "3"}));
     const auto failed = CaseWith(later, [] {
-      RC_LOG("begun");
+      RC_LOG("begun \xfc");
       RC_LOG() << std::string(3 << 20, '.');  // more than the report can hold
       RC_FAIL("wrong");
     });
     EXPECT_EQ(failed.result.type, Type::Failure);
     EXPECT_NE(failed.result.description.find("RC_FAIL(\"wrong\")"), std::string::npos);
-    EXPECT_NE(failed.result.description.find("begun\n..."), std::string::npos);
+    EXPECT_NE(failed.result.description.find("begun \\xfc\n..."), std::string::npos);
   }
 }
 

@@ -1,9 +1,12 @@
 #include "testing/unit/test_result.h"
 
+#include <sys/wait.h>
+
 #include <algorithm>
 #include <string_view>
 #include <utility>
 
+#include "sim/core/files/encoding.h"
 #include "sim/core/lists.h"
 #include "sim/core/machine/sizes.h"
 #include "sim/core/text.h"
@@ -89,8 +92,13 @@ void TestResult::AddEnding() {
   if (has_finished && end_.status == 0 && !has_report) return;
   const bool skipped = !end_.reports.empty() && end_.reports.back().kind == CMAPSIM_SKIPPED;
   if (skipped && ending->detail == kLongjmp && !has_report) return;
+  if (end_.reports.empty() && !has_report && !end_.has_copy) {
+    view_.exit_status = end_.ending.status.value_or(-1);
+    if (ending->kind == EndingKind::kCrash && WIFSIGNALED(end_.status))
+      view_.signal = WTERMSIG(end_.status);
+  }
   std::string message = ExplanationOf(end_);
-  end_.errors.clear();
+  quoted_errors_ = std::exchange(end_.errors, {});
   if (!message.empty()) message += '\n';
   const bool is_by_sanitizer = has_finished || (ending->kind == EndingKind::kExit && has_report);
   message += is_by_sanitizer ? "A sanitizer reported an error."
@@ -103,7 +111,9 @@ void TestResult::AddEnding() {
 void TestResult::Fill(BodyEnd end) {
   end_ = std::move(end);
   failures_.clear();
-  message_.clear();
+  quoted_errors_.clear();
+  view_.exit_status = -1;
+  view_.signal = 0;
   AddEnding();
   if (end_.reports.empty() && end_.has_copy) {
     end_.reports.push_back({CMAPSIM_FAILED, "", 0,
@@ -114,16 +124,27 @@ void TestResult::Fill(BodyEnd end) {
   const auto skips = std::ranges::count(end_.reports, CMAPSIM_SKIPPED, &Report::kind);
   view_.skipped = skips > 0 ? 1 : 0;
   view_.passed = skips == std::ssize(end_.reports) ? 1 : 0;
+  std::string excerpt;
   if (view_.passed == 0) {
     if (const std::string closed = SentenceOnClosedHandle(end_.trace); !closed.empty())
       end_.reports.back().message += "\n" + closed;
     const auto [plan, beyond_plan] = PlanOfRecord(end_.notes[CMAPSIM_NOTE_STEPS], end_.trace);
-    end_.reports.back().message += "\n" + FailureReport(end_.trace, plan, beyond_plan);
+    excerpt = "\n" + WithValidCharacters(FailureReport(end_.trace, plan, beyond_plan));
   }
-  for (const Report& report : end_.reports) {
+  summary_.clear();
+  for (Report& report : end_.reports) {
+    // Frameworks copy these texts into their XML. A test may print any bytes, and a text that is
+    // too long may have been cut within a character.
+    report.file = WithValidCharacters(report.file);
+    report.message = WithValidCharacters(report.message);
+    AddListed(summary_, MessageWithLocation(report), "\n");
+    if (&report == &end_.reports.back()) report.message += excerpt;
     failures_.push_back({report.kind, report.file.c_str(), report.line, report.message.c_str()});
-    AddListed(message_, MessageWithLocation(report), "\n");
   }
+  end_.notes[CMAPSIM_NOTE_LOG] = WithValidCharacters(end_.notes[CMAPSIM_NOTE_LOG]);
+  message_ = summary_ + excerpt;
+  view_.summary = summary_.c_str();
+  view_.errors = quoted_errors_.c_str();
   view_.message = message_.c_str();
   view_.ending = end_.ending.text.c_str();
   view_.trace = end_.trace.c_str();

@@ -33,6 +33,8 @@ class TestResult {
   BodyEnd end_;
   std::vector<cmapsim_failure> failures_;
   std::string message_;
+  std::string summary_;
+  std::string quoted_errors_;
   cmapsim_result view_ = {};
 };
 
