@@ -49,6 +49,7 @@ struct Adapter {
   void (*before)() = [] {};  // these two run in the test program, around a body
   void (*after)() = [] {};
   void (*enter)() = [] {};  // runs in the body's process, before the body
+  void (*leave)() = [] {};  // and after it, also if it throws
   // Called in a catch block. If the exception is the framework's, reports it and returns true.
   bool (*takes_exception)() = [] { return false; };
   bool (*in_property)() = [] { return false; };
@@ -147,7 +148,12 @@ inline Outcome RunBody(const std::string& name, const std::function<void()>& bod
     ForkDeathTests();
     TheFrameworks().googletest.enter();
     TheFrameworks().rapidcheck.enter();
-    Returns(*static_cast<const std::function<void()>*>(function));
+    Returns([function] {
+      const struct Leave {
+        ~Leave() { TheFrameworks().googletest.leave(); }
+      } leave;
+      (*static_cast<const std::function<void()>*>(function))();
+    });
   };
   Frameworks& frameworks = TheFrameworks();
   frameworks.googletest.before();
