@@ -9,7 +9,7 @@
 //   }
 //
 // EXPECT_*, ASSERT_*, FAIL and GTEST_SKIP work as in a TEST, and so do gtest_main, filters,
-// sharding and XML output. RecordProperty has no effect in a test body.
+// sharding, RecordProperty, FRIEND_TEST and XML output.
 //
 // CMAPSIM_TEST_F(Fixture, Name) replaces TEST_F. The fixture is constructed and destroyed inside
 // the test's world. Do not mix it with other test macros in one suite, because GoogleTest requires
@@ -32,6 +32,19 @@
 
 namespace cmapsim {
 namespace internal {
+
+// The functions of testing::Test that a test body may call. Its other members, such as Run, would
+// hide the user's functions.
+struct FunctionsOfTest {
+  static bool HasFailure() { return ::testing::Test::HasFailure(); }
+  static bool HasFatalFailure() { return ::testing::Test::HasFatalFailure(); }
+  static bool HasNonfatalFailure() { return ::testing::Test::HasNonfatalFailure(); }
+  static bool IsSkipped() { return ::testing::Test::IsSkipped(); }
+  template <typename Value>
+  static void RecordProperty(const std::string& key, const Value& value) {
+    ::testing::Test::RecordProperty(key, value);
+  }
+};
 
 // Stands in for the fixture in the test program, where the fixture itself is not constructed.
 template <typename Fixture>
@@ -136,32 +149,48 @@ class TestWithParamOf : public ::testing::TestWithParam<typename Fixture::ParamT
                     GTEST_FATAL_FAILURE_)
 #endif
 
-#define CMAPSIM_TEST(suite, name)                                         \
-  static void suite##_##name##_CmapsimBody();                             \
-  TEST(suite, name) { ::cmapsim::RunTest(suite##_##name##_CmapsimBody); } \
-  static void suite##_##name##_CmapsimBody()
+// The body is in the class that GoogleTest would define, which FRIEND_TEST names. The class that is
+// registered with GoogleTest has the same name in another namespace.
+#define CMAPSIM_TEST(suite, name)                                      \
+  class suite##_##name##_Test : ::cmapsim::internal::FunctionsOfTest { \
+   public:                                                             \
+    static void CmapsimBody();                                         \
+  };                                                                   \
+  namespace suite##_##name##_Cmapsim {                                 \
+    using Own = suite##_##name##_Test;                                 \
+    namespace registered {                                             \
+    GTEST_TEST(suite, name) { ::cmapsim::RunTest(Own::CmapsimBody); }  \
+    }                                                                  \
+  }                                                                    \
+  void suite##_##name##_Test::CmapsimBody()
 
-#define CMAPSIM_BODY_CLASS_(fixture, name) \
-  class fixture##_##name##_CmapsimBody : public fixture { \
-    void TestBody() override; \
+#define CMAPSIM_BODY_CLASS_(fixture, name)         \
+  class fixture##_##name##_Test : public fixture { \
+    void TestBody() override;                      \
   }
 
-#define CMAPSIM_TEST_F(fixture, name) \
-  CMAPSIM_BODY_CLASS_(fixture, name); \
-  GTEST_TEST_(fixture, name, ::cmapsim::internal::SuiteOf<fixture>,                          \
-              ::testing::internal::GetTestTypeId()) {                                        \
-    if (LacksSetUp()) {                                                                      \
-      GTEST_FAIL() << "GoogleTest does not call the SetUpTestSuite or TearDownTestSuite of " \
-                      #fixture ", because the suite's first test uses a different macro; "   \
-                      "use CMAPSIM_TEST_F for all tests in the suite";                       \
-    }                                                                                        \
-    ::cmapsim::RunTest(::cmapsim::internal::RunFixture<fixture##_##name##_CmapsimBody>);     \
-  }                                                                                          \
-  void fixture##_##name##_CmapsimBody::TestBody()
+#define CMAPSIM_TEST_F(fixture, name)                                                          \
+  CMAPSIM_BODY_CLASS_(fixture, name);                                                          \
+  namespace fixture##_##name##_Cmapsim {                                                       \
+    using Own = fixture##_##name##_Test;                                                       \
+    using StandIn = ::cmapsim::internal::SuiteOf<fixture>;                                     \
+    namespace registered {                                                                     \
+    GTEST_TEST_(fixture, name, StandIn, ::testing::internal::GetTestTypeId()) {                \
+      if (LacksSetUp()) {                                                                      \
+        GTEST_FAIL()                                                                           \
+            << "GoogleTest does not call the SetUpTestSuite or TearDownTestSuite of " #fixture \
+               ", because the suite's first test uses a different macro; "                     \
+               "use CMAPSIM_TEST_F for all tests in the suite";                                \
+      }                                                                                        \
+      ::cmapsim::RunTest(::cmapsim::internal::RunFixture<Own>);                                \
+    }                                                                                          \
+    }                                                                                          \
+  }                                                                                            \
+  void fixture##_##name##_Test::TestBody()
 
-#define CMAPSIM_TEST_P(fixture, name) \
-  CMAPSIM_BODY_CLASS_(fixture, name); \
-  static const bool fixture##_##name##_CmapsimIsRegistered __attribute__((unused)) = \
-      ::cmapsim::internal::TestWithParamOf<fixture, fixture##_##name##_CmapsimBody>::Register( \
-          #fixture, #name, __FILE__, __LINE__); \
-  void fixture##_##name##_CmapsimBody::TestBody()
+#define CMAPSIM_TEST_P(fixture, name)                                                   \
+  CMAPSIM_BODY_CLASS_(fixture, name);                                                   \
+  static const bool fixture##_##name##_CmapsimIsRegistered __attribute__((unused)) =    \
+      ::cmapsim::internal::TestWithParamOf<fixture, fixture##_##name##_Test>::Register( \
+          #fixture, #name, __FILE__, __LINE__);                                         \
+  void fixture##_##name##_Test::TestBody()

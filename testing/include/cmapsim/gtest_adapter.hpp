@@ -16,7 +16,10 @@
 #include <algorithm>
 #include <cmapsim/body.hpp>
 #include <cstdlib>
+#include <cstring>
 #include <new>
+#include <sstream>
+#include <string>
 #include <type_traits>
 #include <vector>
 
@@ -48,6 +51,8 @@ class GoogleTestAdapter : public Listener {
     Adapter& adapter = TheFrameworks().googletest;
     adapter.before = [] { Get(); };
     adapter.enter = &Silence;
+    adapter.leave = &SendProperties;
+    adapter.after = &ReceiveProperties;
     adapter.tell = [](const Outcome& outcome) { Get().Tell(outcome); };
   }
 
@@ -72,6 +77,23 @@ class GoogleTestAdapter : public Listener {
     alignas(Listeners) static volatile char kept[sizeof all];
     std::copy_n(reinterpret_cast<const char*>(&all), sizeof all, kept);
     (new (&all) Listeners)->Append(&Get());
+  }
+
+  // Passes on what RecordProperty has stored: keys and values, each followed by a null byte.
+  static void SendProperties() {
+    const auto* const test = UnitTest::GetInstance()->current_test_info();
+    for (int i = 0; test != nullptr && i < test->result()->test_property_count(); ++i) {
+      const auto& property = test->result()->GetTestProperty(i);
+      for (const char* const text : {property.key(), property.value()})
+        cmapsim_note(CMAPSIM_NOTE_FRAMEWORK, text, std::strlen(text) + 1);
+    }
+  }
+
+  static void ReceiveProperties() {
+    std::istringstream texts(Noted(CMAPSIM_NOTE_FRAMEWORK));
+    // The end of the stream is reached only in a text that was cut.
+    for (std::string key, value; getline(getline(texts, key, '\0'), value, '\0').good();)
+      Test::RecordProperty(key, value);
   }
 
   static void Add(const std::vector<Failure>& failures) {

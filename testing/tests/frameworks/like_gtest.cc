@@ -1,9 +1,13 @@
 // Ordinary features of GoogleTest, without corosync. like_gtest_test.sh builds this file with
 // and without PLAIN, and the results must be equal. Lines that begin with "event" are compared.
+#include <gmock/gmock.h>
+#include <gtest/gtest-spi.h>
 #include <gtest/gtest.h>
 
 #include <cstdio>
+#include <cstdlib>
 #include <stdexcept>
+#include <thread>
 #include <vector>
 
 #ifdef PLAIN
@@ -30,6 +34,48 @@ CMAPSIM_TEST(Bodies, FailsTwice) {
 }
 CMAPSIM_TEST(Bodies, Skips) { GTEST_SKIP() << "on purpose"; }
 CMAPSIM_TEST(Bodies, DISABLED_IsLeftOut) { Event("disabled"); }
+
+CMAPSIM_TEST(Bodies, FailsAndSkips) {
+  ADD_FAILURE_AT("elsewhere.cc", 7) << "<&]]>";
+  if (HasFailure()) GTEST_SKIP();
+}
+CMAPSIM_TEST(Bodies, RecordsProperties) {
+  RecordProperty("colour", "red");
+  RecordProperty("empty", "");
+  RecordProperty("colour", "green");
+  throw std::runtime_error("thrown");
+}
+CMAPSIM_TEST(Bodies, FailsInAThread) {
+  std::thread([] {
+    SCOPED_TRACE("in the thread");
+    FAIL();
+  }).join();
+}
+CMAPSIM_TEST(Bodies, ExpectsFailures) {
+  EXPECT_NONFATAL_FAILURE(ADD_FAILURE() << "expected", "expected");
+  EXPECT_NO_FATAL_FAILURE(Event("subroutine"));
+  SUCCEED();
+}
+CMAPSIM_TEST(Bodies, Dies) {
+  EXPECT_EXIT(std::_Exit(3), testing::ExitedWithCode(3), "");
+  EXPECT_DEATH({}, "");
+}
+
+struct Mock {
+  MOCK_METHOD(void, Call, (int));
+};
+CMAPSIM_TEST(Bodies, MissesACall) {
+  Mock mock;
+  EXPECT_CALL(mock, Call(1));
+}
+
+class Secret {
+  FRIEND_TEST(Bodies, IsAFriend);
+  FRIEND_TEST(Suite, First);
+  FRIEND_TEST(Life, Runs);
+  static const char* Text() { return "body"; }
+};
+CMAPSIM_TEST(Bodies, IsAFriend) { Event(Secret::Text()); }
 
 enum class Step { kNone, kConstructor, kSetUp, kBody, kTearDown };
 enum class Way { kThrows, kFails, kSkips };
@@ -60,7 +106,7 @@ class Life : public testing::TestWithParam<Problem> {
   volatile char large_[32 << 20];
 };
 
-CMAPSIM_TEST_P(Life, Runs) { Take(Step::kBody, "body"); }
+CMAPSIM_TEST_P(Life, Runs) { Take(Step::kBody, Secret::Text()); }
 
 std::vector<Problem> AllProblems() {
   std::vector<Problem> all = {{Step::kNone, Way::kFails}};
@@ -78,13 +124,15 @@ class Suite : public testing::Test {
 
  private:
   void SetUp() override { Event("private SetUp"); }
+  void TearDown() override { RecordProperty("torn_down", 1); }
 };
 
-CMAPSIM_TEST_F(Suite, First) { Event("body"); }
+CMAPSIM_TEST_F(Suite, First) { Event(Secret::Text()); }
 CMAPSIM_TEST_F(Suite, Second) { Event("body"); }
 
 class Listener : public testing::EmptyTestEventListener {
   void OnTestPartResult(const testing::TestPartResult& part) override {
+    if (part.passed()) return;
     std::printf("listener: %s\n", part.skipped() ? "skip" : "failure");
     std::fflush(stdout);
   }
