@@ -2,6 +2,7 @@
 the plugin, and the results must be equal. Tests with the fixture `place` run in a world."""
 
 import ctypes
+import datetime
 import importlib.util
 import os
 import threading
@@ -57,6 +58,34 @@ def test_ordinary(of_ordinary_test):
 def test_passes(place, of_ordinary_test, record_property):
     record_property("colour", "green")
     print("some output")
+
+
+@pytest.mark.filterwarnings("ignore:record_xml_attribute")
+def test_adds_to_the_xml(place, record_property, record_testsuite_property, record_xml_attribute):
+    for value in (7, (1, 2), {(1, 2): 3}, datetime.date(2000, 1, 1)):
+        record_property("value", value)
+    record_testsuite_property("of the suite", "green")
+    record_xml_attribute("assertions", 3)
+
+
+def test_prints_any_bytes(place):
+    os.write(1, b"\xfc\x01]]>\n" + b"x" * (1 << 20) + b"\n")
+    raise RuntimeError("\udcfc\x01\ufffe]]>")
+
+
+def test_patches_a_module(place, monkeypatch):
+    monkeypatch.setattr("json.dumps", None)
+
+
+@pytest.mark.parametrize("number", [0, 1])
+def test_keeps_earlier_files(place, tmp_path, number):
+    assert len(list(tmp_path.parent.glob("*[0-9]/kept"))) == number
+    (tmp_path / "kept").touch()
+
+
+def test_fails_twice(place, request):
+    request.addfinalizer(lambda: 1 / 0)
+    raise SystemExit(3)
 
 
 @pytest.mark.parametrize("number", [1, 2])

@@ -13,12 +13,13 @@ python=${PYTHON:-python3}
 results() { # NAME OPTION...
   rm -f "$work/events"
   EVENTS=$work/events "$python" -m pytest -p no:cacheprovider -qrA --tb=line -o junit_family=xunit1 \
-    --junit-xml="$work/xml" testing/bindings/like_pytest.py "${@:2}" >"$work/log" 2>&1
+    -o junit_logging=all --basetemp="$work/base" --junit-xml="$work/xml" \
+    testing/bindings/like_pytest.py "${@:2}" >"$work/log" 2>&1
   {
     echo "status $?"
-    grep -E '^([A-Z]{4,}[ (]|[0-9]+ (failed|passed)|!+ )|Warning: ' "$work/log" | sed -E 's/ in [0-9.]+s.*//'
-    grep -oE '<(testsuite|testcase|failure|error|skipped|property)( [^>]*)?>' "$work/xml" |
-      sed -E 's/ (time|timestamp|hostname)="[^"]*"//g'
+    grep -aE '^([A-Z]{4,}[ (]|[0-9]+ (failed|passed)|!+ )|Warning: ' "$work/log" | sed -E 's/ in [0-9.]+s.*//'
+    # Plain pytest captures its own progress letters of subtests as the test's output.
+    xmllint --format "$work/xml" | sed -E 's/ (time|timestamp|hostname)="[^"]*"//g; s/^u+$//'
     cat "$work/events"
   } | sed -E 's/0x[0-9a-f]+//g' >"$work/$1"
 }
@@ -27,7 +28,8 @@ while read -ra options; do
   test_case "pytest ${options[*]}"
   PLAIN=1 results plain "${options[@]}"
   results simulated -p pytest_cmapsim "${options[@]}"
-  expect 0 'shared torn down' cat "$work/plain"
+  expect 0 '</testsuites>' tail "$work/plain"
+  prints 'shared torn down'
   same_files 'the results differ from those of plain pytest' "$work/plain" "$work/simulated"
 done <<'END'
 --capture=fd

@@ -11,7 +11,7 @@ time. docs/guides/python_and_rust.md is the guide.
 import contextlib
 import ctypes
 import gc
-import json
+import mmap
 import os
 import sys
 import time
@@ -19,19 +19,23 @@ import traceback
 import warnings
 from ctypes import c_char_p, c_int, c_int64, c_size_t, c_uint32, c_void_p
 from dataclasses import dataclass, field
+from json import dumps, loads  # a test may patch the module
 from pathlib import Path
 from typing import Any, Callable, Iterator, Mapping, Optional
 
 import pytest
+from _pytest.junitxml import xml_key
 from _pytest.runner import runtestprotocol
 from _pytest.skipping import evaluate_xfail_marks, xfailed_key
 
 _HERE = Path(__file__).absolute().parent
 _FAILED, _SKIPPED = 1, 3  # enum cmapsim_kind
-_NOTE_LOG = 2  # enum cmapsim_topic
+_RECORDS_SIZE = 256 << 20
+_MAP_NORESERVE = 0x4000
 _Function = ctypes.CFUNCTYPE(None, c_void_p)
 _library: Any = None
 _is_in_world = False
+_records: Any = None  # memory that the test shares with the test program
 
 
 class _Result(ctypes.Structure):
@@ -183,8 +187,17 @@ def _is_of_phase(report: pytest.TestReport) -> bool:
 
 def _send(kind: str, *fields: Any) -> None:
     """Passes a record to the test program at once, so that it survives a crash."""
-    line = json.dumps([kind, *fields], default=repr) + "\n"
-    _call("note", _NOTE_LOG, line, c_size_t(len(line)))
+    line = (dumps([kind, *fields], default=repr, skipkeys=True) + "\n").encode()
+    _records.seek(_records.find(b"\0"))  # a child of the test may have written too
+    _records.write(line[: _RECORDS_SIZE - 1 - _records.tell()])
+
+
+def _as_sendable(value: object) -> object:
+    """Converts the value of a property as the XML does, unless JSON preserves it."""
+    with contextlib.suppress(TypeError, ValueError):
+        if str(loads(dumps(value))) == str(value):
+            return value
+    return str(value)
 
 
 @contextlib.contextmanager
@@ -201,7 +214,9 @@ def _sending_reports(config: pytest.Config) -> Iterator[list[pytest.TestReport]]
         # In this hook, pytest 9 fails a test whose subtests have failed in this process.
         config.hook.pytest_report_teststatus(report=report, config=config)
         reports.append(report)
-        _send("report", config.hook.pytest_report_to_serializable(config=config, report=report))
+        data = config.hook.pytest_report_to_serializable(config=config, report=report)
+        data["user_properties"] = [(key, _as_sendable(value)) for key, value in report.user_properties]
+        _send("report", data)
         return []
 
     manager._inner_hookexec = call_or_send
@@ -257,6 +272,8 @@ def _run_in_world(item: pytest.Item) -> None:
             session._setupstate.teardown_exact(None)
         gc.collect()  # an object in a cycle may own a connection, which is then no leak
     gc.unfreeze()
+    if xml := item.config.stash.get(xml_key, None):  # two fixtures write to it directly
+        _send("xml", xml.global_properties, xml.node_reporter(item.nodeid).attrs)
     _send("stop", session.shouldstop, session.shouldfail)
     # A test that has ended early is not checked for leaks, or for faults that it did not reach.
     if any(map(_has_raised, reports)):
@@ -279,11 +296,16 @@ class _Outcome:
             report = item.config.hook.pytest_report_from_serializable(config=item.config, data=fields[0])
             if isinstance(report.longrepr, list):  # the place of a skip was a tuple
                 report.longrepr = tuple(report.longrepr)
+            report.user_properties = list(map(tuple, report.user_properties))
             self.reports.append(report)
         elif kind == "warning":
             text, module, name, filename, lineno = fields
             category = getattr(sys.modules.get(module), name, None) or type(name, (Warning,), {})
             warnings.showwarning(text, category, filename, lineno)
+        elif kind == "xml":
+            xml = item.config.stash[xml_key]
+            xml.global_properties = list(map(tuple, fields[0]))
+            xml.node_reporter(item.nodeid).attrs.update(fields[1])
         elif kind == "stop":
             item.session.shouldstop = item.session.shouldstop or fields[0]
             item.session.shouldfail = item.session.shouldfail or fields[1]
@@ -292,16 +314,23 @@ class _Outcome:
 
 
 def _outcome_in_world(item: pytest.Item) -> _Outcome:
-    global _is_in_world
+    global _is_in_world, _records
+    _records = mmap.mmap(-1, _RECORDS_SIZE, flags=mmap.MAP_SHARED | _MAP_NORESERVE)
+    # Otherwise each test would create a base directory, and remove those of earlier tests.
+    if {"tmp_path_factory", "tmpdir_factory"} & set(getattr(item, "fixturenames", ())):
+        with contextlib.suppress(AttributeError, OSError):  # the fixture reports the error
+            item.config._tmp_path_factory.getbasetemp()  # type: ignore[attr-defined]
     body = _failing_on_exception(lambda: _run_in_world(item))
     result = _call("run", item.nodeid, body, None, returns=ctypes.POINTER(_Result)).contents
     _is_in_world = False  # CMAPSIM_NO_FORK runs the test in this process
     outcome = _Outcome(bool(result.passed), result.message.decode(errors="replace").strip())
-    for line in _call("noted", _NOTE_LOG, ctypes.byref(c_size_t()), returns=c_char_p).splitlines():
+    with _records:
+        lines = _records[: _records.find(b"\0", 0)].splitlines()
+    for line in lines:
         try:
-            record = json.loads(line)
+            record = loads(line)
         except ValueError:
-            advice = "The reports of this test exceed 1 MiB; print less, or use --capture=no.\n"
+            advice = "The reports of this test exceed 256 MiB; print less, or use --capture=no.\n"
             outcome.passed, outcome.message = False, advice + outcome.message
             break
         outcome.receive(item, *record)
