@@ -12,68 +12,46 @@
  *     return cmocka_run_group_tests(tests, NULL, NULL);
  *   }
  *
- * Each test runs in a separate process, and its failed assertions are printed as usual. Use
- * cmapsim_skip() instead of skip(). `*state` is NULL. Unused values of will_return and expect_* are
- * not reported. The setup and teardown functions of a group run outside the simulation.
+ * Each cmocka_unit_test* macro has an equivalent cmapsim_unit_test*, and a group may have both
+ * kinds of test. The source file that runs the group must include this header.
+ *
+ * A test runs in a separate process, together with its own setup and teardown. The setup and
+ * teardown of a group run outside the simulation, and each test gets a copy of the group's state.
+ * cmocka keeps the values of will_return and expect_* for each thread, so a function that is passed
+ * to cmapsim_after cannot use those of the test body.
  */
 #ifndef CMAPSIM_CMOCKA_H
 #define CMAPSIM_CMOCKA_H
 
-/* cmocka.h must be included after these headers. */
-/* clang-format off */
-#include <setjmp.h>
-#include <stdarg.h>
-#include <stddef.h>
-#include <stdint.h>
-#include <stdio.h>
-#include <stdlib.h>
+#include <cmapsim/cmocka_adapter.h>
 
-#include <cmocka.h>
+/* Selects the simulation for the member `test_func` of a struct CMUnitTest. */
+#define cmapsim_test_function(function) \
+  ((CMUnitTestFunction)((uintptr_t)(1 ? (function) : (CMUnitTestFunction)0) + CMAPSIM_CMOCKA_TAG))
+
+/* clang-format off */
+#define cmapsim_unit_test_prestate_setup_teardown(function, setup, teardown, state) \
+  {#function, cmapsim_test_function(function), setup, teardown, state}
+#define cmapsim_unit_test_prestate(function, state) \
+  {#function, cmapsim_test_function(function), NULL, NULL, state}
+#define cmapsim_unit_test_setup_teardown(function, setup, teardown) \
+  {#function, cmapsim_test_function(function), setup, teardown, NULL}
+#define cmapsim_unit_test_setup(function, setup) \
+  {#function, cmapsim_test_function(function), setup, NULL, NULL}
+#define cmapsim_unit_test_teardown(function, teardown) \
+  {#function, cmapsim_test_function(function), NULL, teardown, NULL}
+#define cmapsim_unit_test(function) \
+  {#function, cmapsim_test_function(function), NULL, NULL, NULL}
 /* clang-format on */
 
-#include <cmapsim/test.h>
-
-struct cmapsim_unit {
-  const char* name;
-  void (*body)(void** state);
-  const char* file;
-  int line;
-};
-
-/* Use this instead of skip() in a test body. */
+/* Like skip(), but it also works in a function that is passed to cmapsim_run. */
 #define cmapsim_skip()                                           \
   do {                                                           \
     cmapsim_report(CMAPSIM_SKIPPED, __FILE__, __LINE__, "skip"); \
     _skip(__FILE__, __LINE__);                                   \
   } while (0)
 
-static inline void cmapsim_cmocka_wrong_use(const char* message) { fail_msg("%s", message); }
-__attribute__((constructor)) static void cmapsim_cmocka_begin(void) {
-  cmapsim_on_wrong_use(cmapsim_cmocka_wrong_use);
-}
-
-static inline void cmapsim_cmocka_body(void* context) {
-  void* state = NULL;
-  /* Make a failed assertion print its message and abort. By default it would jump to cmocka's
-   * runner, which is in another process. */
-  setenv("CMOCKA_TEST_ABORT", "1", 1);
-  ((const struct cmapsim_unit*)context)->body(&state);
-}
-
-static inline void cmapsim_cmocka_test(void** state) {
-  const struct cmapsim_unit* unit = (const struct cmapsim_unit*)*state;
-  const struct cmapsim_result* result = cmapsim_run(unit->name, cmapsim_cmocka_body, *state);
-  if (result->skipped) _skip(unit->file, unit->line);
-  if (result->passed) return;
-  fprintf(stderr, "%s\n", result->message); /* cmocka's own functions truncate long messages */
-  _fail(unit->file, unit->line);
-}
-
-#define cmapsim_unit_test(function)                                                   \
-  {                                                                                   \
-#function, cmapsim_cmocka_test, NULL, NULL, (void*)&(const struct cmapsim_unit) { \
-#function, function, __FILE__, __LINE__                                         \
-    }                                                                                 \
-  }
+/* cmocka_run_group_tests and cmocka_run_group_tests_name expand to this call. */
+#define _cmocka_run_group_tests(...) cmapsim_cmocka_run_group(__FILE__, __LINE__, __VA_ARGS__)
 
 #endif /* CMAPSIM_CMOCKA_H */
