@@ -8,44 +8,30 @@
  *   }
  *   END_TEST
  *
- * Add the test with tcase_add_test, as usual. Failed assertions are reported with their file and
- * line, and the end of the trace is printed on standard error. Both CK_FORK=yes (the default) and
- * CK_FORK=no work.
+ * Add the test as usual, also as a loop, exit or signal test. A test case may have ordinary tests
+ * too. Failed assertions are reported with their file and line, and the end of the trace is printed
+ * on standard error. Both CK_FORK=yes (the default) and CK_FORK=no work.
+ *
+ * Checked fixtures run in the test's world, and unchecked ones run outside the simulation. Check
+ * measures its timeouts in real time.
  */
 #ifndef CMAPSIM_CHECK_H
 #define CMAPSIM_CHECK_H
 
-#include <check.h>
-#include <cmapsim/test.h>
-#include <stdio.h>
-#include <string.h>
+#include <cmapsim/check_adapter.h>
 
-static inline void cmapsim_check_wrong_use(const char* message) { ck_abort_msg("%s", message); }
-__attribute__((constructor)) static void cmapsim_check_begin(void) {
-  cmapsim_on_wrong_use(cmapsim_check_wrong_use);
-}
-
-/* Prints the trace of a failed test, and returns the length of the message that precedes it. Check
- * itself keeps only the first message of a test, and limits its length. */
-static inline int cmapsim_check_show_trace(const char* name, const char* message) {
-  const char* trace = strstr(message, "\nEarlier faults, changes and errors:");
-  if (trace == NULL) trace = strstr(message, "\nThe end of the trace:");
-  const size_t length = trace != NULL ? (size_t)(trace - message) : strlen(message);
-  fprintf(stderr, "%s failed.%s\n", name, trace != NULL ? trace : "");
-  return length < 2000 ? (int)length : 2000;
-}
-
-#define CMAPSIM_START_TEST(name)                                                              \
-  static void name##_cmapsim_test(int _i);                                                    \
-  static void name##_cmapsim_body(void* number) { name##_cmapsim_test(*(const int*)number); } \
-  START_TEST(name) {                                                                          \
-    const struct cmapsim_result* result = cmapsim_run(#name, name##_cmapsim_body, &_i);       \
-    if (!result->passed) {                                                                    \
-      const int length = cmapsim_check_show_trace(#name, result->message);                    \
-      ck_abort_msg("%.*s", length, result->message);                                          \
-    }                                                                                         \
-  }                                                                                           \
-  END_TEST                                                                                    \
+#define CMAPSIM_START_TEST(name)                                         \
+  static void name##_cmapsim_test(int _i);                               \
+  START_TEST(name) { cmapsim_check_run(name, name##_cmapsim_test, _i); } \
+  END_TEST                                                               \
+  __attribute__((constructor)) static void name##_cmapsim_mark(void) {   \
+    cmapsim_check_add(NULL, 0)->test = *name;                            \
+  }                                                                      \
   static void name##_cmapsim_test(int _i __attribute__((unused)))
+
+/* All of Check's macros that add a test expand to _tcase_add_test. */
+#define _tcase_add_test cmapsim_check_add_test
+#define tcase_add_checked_fixture cmapsim_check_add_fixture
+#define tcase_create cmapsim_check_create_case
 
 #endif /* CMAPSIM_CHECK_H */
