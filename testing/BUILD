@@ -274,6 +274,8 @@ filegroup(
     tags = NO_SANITIZER,
 ) for name in [
     "frameworks_test",
+    "like_check_test",
+    "like_cmocka_test",
     "like_gtest_test",
 ]]
 

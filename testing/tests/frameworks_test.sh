@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # Tests the C headers with cmocka, Check, GoogleTest and a plain main.
-# Skips what is not installed, and says so.
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
@@ -18,7 +17,6 @@ says() { # STATUS NAME TEXT...
 at() { # NAME CODE: its place
   echo "$1.c:$(grep -nF "$2" "testing/tests/frameworks/$1.c" | head -n 1 | cut -d: -f1)"
 }
-has() { gcc -E -include "$1" -x c /dev/null >/dev/null 2>&1; }
 
 test_case 'a plain main'
 compile plain || exit 1
@@ -109,26 +107,34 @@ for command in 'run -- true' 'check --service=sim' 'serve -- true'; do
 done
 
 test_case 'Check'
-if has check.h; then
-  compile check -lcheck -lsubunit -lm -lrt -pthread || exit 1
-  for forks in yes no; do
-    export CK_FORK=$forks
-    says 4 check "$(at check _nonnull):F:client:fails_later:0: Assertion" $'fails_later failed.\nThe end of the trace:' \
-      "$(at check '(1, 2)'):F:client:fails:0: Assertion '1 == 2' failed" \
-      "$(at check '(waits)'):F:client:waits:0: The test is blocked, and no event is scheduled that could wake it: deadlock poll" \
-      $'fails failed.\nThe end of the trace:' ":F:client:has_no_body:0: cmapsim_set can be called only inside"
-  done
-else
-  echo 'SKIPPED Check: there is no check.h; install the package check'
-fi
+compile check -lcheck -lsubunit -lm -lrt -pthread || exit 1
+for forks in yes no; do
+  CK_FORK=$forks says 5 check "$(at check _nonnull):F:client:fails_later:0: Assertion" \
+    "$(at check '(1, 2)'):F:client:fails:0: Assertion '1 == 2' failed" \
+    "$(at check '(waits)'):F:client:waits:0: The test is blocked, and no event is scheduled that could wake it: deadlock poll" \
+    'fails failed.' '= deadlock poll' ":F:client:has_no_body:0: cmapsim_set can be called only inside" \
+    'killed by a signal: crash SIGSEGV' 'in crashes_cmapsim_test'
+done
 
 test_case 'cmocka'
-if echo '#include <cmapsim/cmocka.h>' | gcc -Itesting/include -E - >/dev/null 2>&1; then
-  compile cmocka -lcmocka || exit 1
-  says 4 cmocka "$(at cmocka _non_null): error: Failure!" \
-    "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
-    'cmapsim_unit_test with cmocka' '[  FAILED  ] has_no_body'
-else
-  echo 'SKIPPED cmocka: there is no cmocka.h; install the package libcmocka-dev'
-fi
+compile cmocka -lcmocka || exit 1
+says 7 cmocka "$(at cmocka _non_null): error: Failure!" \
+  "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
+  'cmapsim_unit_test with cmocka' '[  FAILED  ] has_no_body' '[       OK ] uses_its_connection' \
+  '[  FAILED  ] leaks_its_connection' 'in crashes' '[  ERROR   ] follows_a_deadlock'
+
+test_case 'the XML is well-formed whatever bytes a test prints, and wherever they are cut'
+has_valid_xml() {
+  rm -f "$work/xml"
+  XML_OUTPUT_FILE=$work/xml CK_XML_LOG_FILE_NAME=$work/xml CMOCKA_XML_FILE=$work/xml CMOCKA_MESSAGE_OUTPUT=XML \
+    "$work/any_bytes" >/dev/null 2>&1
+  ends 0 xmllint --noout "$work/xml"
+  expect 0 '' grep -cF 'Schl\xfcssel \x01' "$work/xml"
+}
+g++ -Itesting/include testing/tests/frameworks/any_bytes.c "$library" -o "$work/any_bytes" -lgtest_main -lgtest || exit 1
+has_valid_xml
+compile any_bytes -DWITH_CMOCKA -lcmocka || exit 1
+has_valid_xml
+compile any_bytes -DWITH_CHECK -lcheck -lsubunit -lm -lrt -pthread || exit 1
+has_valid_xml
 finish

@@ -1,4 +1,4 @@
-/* Tests with Check: one passes, four fail. */
+/* Tests with Check: two pass, five fail. */
 #include <cmapsim/check.h>
 #include <corosync/cmap.h>
 
@@ -26,6 +26,21 @@ CMAPSIM_START_TEST(fails_later) {
 }
 END_TEST
 
+CMAPSIM_START_TEST(crashes) { *(volatile int*)NULL = 1; }
+END_TEST
+
+static cmap_handle_t g_handle;
+static void connect_client(void) {
+  cmapsim_set("test.a", "uint8:1");
+  ck_assert_int_eq(cmap_initialize(&g_handle), CS_OK);
+}
+static void disconnect_client(void) { ck_assert_int_eq(cmap_finalize(g_handle), CS_OK); }
+CMAPSIM_START_TEST(uses_its_connection) {
+  uint8_t value;
+  ck_assert_int_eq(cmap_get_uint8(g_handle, "test.a", &value), CS_OK);
+}
+END_TEST
+
 START_TEST(has_no_body) { cmapsim_set("test.a", "uint8:1"); }
 END_TEST
 
@@ -37,6 +52,12 @@ int main(void) {
   tcase_add_test(tests, waits);
   tcase_add_test(tests, has_no_body);
   tcase_add_test(tests, passes);
+  tcase_add_test(tests, crashes);
+  tcase_set_timeout(tests, 0);
+  suite_add_tcase(suite, tests);
+  tests = tcase_create("connected");
+  tcase_add_checked_fixture(tests, connect_client, disconnect_client);
+  tcase_add_test(tests, uses_its_connection);
   suite_add_tcase(suite, tests);
   SRunner* runner = srunner_create(suite);
   srunner_run_all(runner, CK_NORMAL);

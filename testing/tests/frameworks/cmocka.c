@@ -1,4 +1,4 @@
-/* Tests with cmocka: one passes, one is skipped, four fail. */
+/* Tests with cmocka: two pass, one is skipped, seven fail. */
 #include <cmapsim/cmocka.h>
 #include <corosync/cmap.h>
 
@@ -29,6 +29,28 @@ static void waits(void** state) {
   cmap_dispatch(handle, CS_DISPATCH_BLOCKING);
 }
 
+static void crashes(void** state) { *(volatile int*)*state = 1; }
+
+static int connect_client(void** state) {
+  static cmap_handle_t handle;
+  *state = &handle;
+  cmapsim_set("test.a", "uint8:1");
+  return cmap_initialize(&handle) != CS_OK;
+}
+static int disconnect_client(void** state) {
+  return cmap_finalize(*(cmap_handle_t*)*state) != CS_OK;
+}
+static void uses_its_connection(void** state) {
+  uint8_t value;
+  assert_int_equal(cmap_get_uint8(*(cmap_handle_t*)*state, "test.a", &value), CS_OK);
+}
+static void leaks_its_connection(void** state) { (void)state; }
+static int wait_in_setup(void** state) {
+  waits(state);
+  return 0;
+}
+static void follows_a_deadlock(void** state) { (void)state; }
+
 static void has_no_body(void** state) {
   (void)state;
   cmapsim_set("test.a", "uint8:1");
@@ -38,6 +60,10 @@ int main(void) {
   const struct CMUnitTest tests[] = {
       cmapsim_unit_test(fails), cmapsim_unit_test(fails_later), cmapsim_unit_test(skips),
       cmapsim_unit_test(waits), cmocka_unit_test(has_no_body),  cmapsim_unit_test(passes),
+      cmapsim_unit_test(crashes),
+      cmapsim_unit_test_setup_teardown(uses_its_connection, connect_client, disconnect_client),
+      cmapsim_unit_test_setup(leaks_its_connection, connect_client),
+      cmapsim_unit_test_setup(follows_a_deadlock, wait_in_setup),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
