@@ -262,6 +262,8 @@ def _run_in_world(item: pytest.Item) -> None:
     _is_in_world = True
     session = item.session
     is_cut_short = False
+    sent = _records.find(b"\0")  # a plan for the real corosync makes the test start again
+    _records[:sent] = bytes(sent)
     gc.freeze()  # so that the collection below visits only the test's own objects
     with _sending_reports(item.config) as reports, _sending_warnings(), _without_inherited_teardowns(session):
         try:
