@@ -2,7 +2,7 @@
 # sources are in commands/, because they find their files relative to this directory.
 
 load("//conformance:defs.bzl", "cmap_client_test", "cmap_conformance_test")
-load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_binary")
+load("//tools/bazel:component.bzl", "NO_SANITIZER", "STATIC_CPP", "cc_binary")
 
 package(default_visibility = ["//visibility:public"])
 
@@ -25,7 +25,12 @@ cc_binary(
         "//testing/unit:libcmapsim_tests.so",
         "//tools/bazel:command_path",
     ],
-    deps = ["//tools/commands"],
+    # An archive must stand before those that it calls.
+    linkopts = ["-lrapidcheck"] + STATIC_CPP,
+    deps = [
+        "//tools/commands",
+        "//tools/commands/link",
+    ],
 )
 
 cc_binary(

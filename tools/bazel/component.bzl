@@ -30,6 +30,14 @@ NO_SANITIZER = [
     "no-tsan",
 ]
 
+# Link options for a program that starts often: it loads neither libstdc++ nor yaml-cpp.
+STATIC_CPP = [
+    "-l:libyaml-cpp.a",
+    "-l:libstdc++.a",
+    # Its std::random_device, which nothing calls, would ask for glibc 2.36.
+    "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
+]
+
 def _quick(rule, name, header, srcs = [], apart = [], as_one = False, copts = [], deps = [], **kwargs):
     if [src for src in srcs if src.endswith(".c")]:
         rule(name = name, srcs = srcs, copts = copts, deps = deps, **kwargs)

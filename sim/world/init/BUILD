@@ -1,19 +1,14 @@
 # This is the first process of a world. node.cc controls a node's power, and program/ takes the
 # steps of others beside a program.
 
-load("//tools/bazel:component.bzl", "cc_binary", "cc_component")
+load("//tools/bazel:component.bzl", "STATIC_CPP", "cc_binary", "cc_component")
 
 # Starts the service or the nodes of a world, and takes the steps of a program's plan.
 cc_component(
     name = "init",
     as_one = True,
     # Each world loads its first process and forks it, which is quicker without shared libraries.
-    linkopts = [
-        "-l:libyaml-cpp.a",
-        "-l:libstdc++.a",
-        # Its std::random_device, which nothing calls, would ask for glibc 2.36.
-        "-Wl,--wrap=arc4random,--defsym=__wrap_arc4random=0",
-    ],
+    linkopts = STATIC_CPP,
     without = ["main.cc"],
     deps = [
         "//sim/world/corosync",
