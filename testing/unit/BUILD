@@ -26,6 +26,8 @@ cc_binary(
     copts = ["-U_FORTIFY_SOURCE"],
     linkopts = [
         "-Wl,--exclude-libs=libcrypto.a",  # the program may have an OpenSSL of its own
+        # Each exported C++ name would cost a lookup at the start, and could replace the program's.
+        "-Wl,--version-script=$(location //sim/preload:preload.lds)",
         # Without a soname, the file contains the path of the build.
         "-Wl,-soname,libcmapsim_tests.so",
     ],
@@ -33,6 +35,7 @@ cc_binary(
     deps = [
         "//sim/plan/fairness",
         "//sim/preload:guest",
+        "//sim/preload:preload.lds",
         "//sim/preload:program_calls",
         "//sim/runtime/report",
         "//sim/runtime/sanitizers",
