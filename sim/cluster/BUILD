@@ -24,6 +24,8 @@ cc_binary(
     srcs = glob(["init/**/*.cc"]),
     as_one = True,
     data = ["//sim/world/init/coverage:libcmapsim_coverage.so"],
+    # This saves 5,000 relocations at the start of each world, where addresses are fixed anyway.
+    linkopts = ["-no-pie"],
     visibility = ["//visibility:public"],
     deps = [
         ":cluster",

@@ -22,6 +22,7 @@ cc_component(
 cc_binary(
     name = "first_process",
     srcs = ["main.cc"],
+    linkopts = ["-no-pie"],  # as //sim/cluster:first_process
     visibility = ["//visibility:public"],
     deps = [":init"],
 )
