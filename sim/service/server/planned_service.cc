@@ -178,7 +178,10 @@ bool PlannedService::Run(std::optional<Nanos> begin) {
     const auto next_ns = scheduler_.NextTime();
     const Nanos wait_ns = next_ns ? *next_ns - now_ns : 0;
     const timespec wait = ToTimespec(wait_ns);
+    ServerEnvironment* const of_guest = options_.has_guest ? options_.environment : nullptr;
+    if (of_guest != nullptr) of_guest->OnListening(users_.empty() && asked_.empty());
     ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);
+    if (of_guest != nullptr) of_guest->OnListening(false);
     if (polled[1].revents != 0) ReadAnswers();
     signalfd_siginfo signal = {};
     while (read(signals_, &signal, sizeof signal) == sizeof signal) {

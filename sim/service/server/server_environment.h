@@ -37,6 +37,9 @@ class ServerEnvironment {
   virtual void OnKeysHold(bool hold) = 0;
   // Beside a guest: the service is about to wait. `waits`: it has events that found no space.
   virtual void OnBacklog(bool waits) = 0;
+  // Beside a guest, around each wait of the leader. `only`: nothing but a signal, a new connection
+  // or its timeout can end that wait.
+  virtual void OnListening(bool only) = 0;
   // Carries out a signal or an input.
   virtual void Reach(const Step& step) = 0;
 };

@@ -198,8 +198,8 @@ void AdvanceTimeForCalls() {
   }
 }
 
-// A thread of the service that can run, or -1.
-int NextOfService() {
+// A thread of the service that can run, or -1. `from`: as for NextThreadWorthSwitchingTo.
+int NextOfService(int& from) {
   if (const int backlog = TheAdopted().backlog; backlog != 0 && Me().of_program) {
     Thread& server = ThreadAt(backlog);
     // Interrupt the wait of a service that has a backlog, as a signal would, because the program's
@@ -209,9 +209,18 @@ int NextOfService() {
       MarkForPoll(server);
     }
   }
-  return TheScheduler().waits.FindNotWaiting(0, TheScheduler().top, [](int index) {
-    return !ThreadAt(index).of_program && CanRun(ThreadAt(index));
-  });
+  for (;;) {
+    const int next = TheScheduler().waits.FindNotWaiting(0, TheScheduler().top, [](int index) {
+      return !ThreadAt(index).of_program && CanRun(ThreadAt(index));
+    });
+    if (next < 0) return -1;
+    Thread& thread = ThreadAt(next);
+    if (!WaitsOnlyForDescriptors(thread) || TheNetwork().changed || !IsStillIdle(thread))
+      return next;
+    PretendTurn(thread);
+    WaitOn(thread);
+    from = next;
+  }
 }
 
 // The next thread that can run after `from`, in the order of their indices. Moves time if it must.
@@ -221,7 +230,7 @@ int Next(int from) {
   if (TheScheduler().policy.service_runs_first) {
     int& ran_last = TheAdopted().ran_last;
     if (Me().of_program) ran_last = from;
-    if (const int next = NextOfService(); next >= 0) return next;
+    if (const int next = NextOfService(from); next >= 0) return next;
     if (CanRun(ThreadAt(ran_last))) return ran_last;
   }
   for (;;) {
@@ -490,7 +499,8 @@ void SwitchTo(int index) {
 void AwaitService() {
   const Thread& me = Me();
   if (!TheScheduler().policy.service_runs_first || me.borrows || me.keeps_turn || me.closes) return;
-  const int next = TheEnd().closing == WorldEnd::kNone ? NextOfService() : -1;
+  int from = Own().index;
+  const int next = TheEnd().closing == WorldEnd::kNone ? NextOfService(from) : -1;
   if (next < 0) return;
   TheAdopted().ran_last = Own().index;
   SwitchTo(next);

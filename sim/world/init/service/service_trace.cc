@@ -111,6 +111,8 @@ void ServiceTrace::OnBacklog(bool waits) {
   TheAdopted().backlog = waits ? TheScheduler().running : 0;
 }
 
+void ServiceTrace::OnListening(bool only) { RunningThread().only_listens = only; }
+
 void ServiceTrace::Reach(const Step& step) {
   if (step.op == Op::kSignal) {
     kill(TheInit().program, step.signal);

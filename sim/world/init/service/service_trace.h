@@ -34,6 +34,7 @@ class ServiceTrace : public server::ServerEnvironment {
   void OnLastKeys(std::string_view keys) override;
   void OnKeysHold(bool hold) override;
   void OnBacklog(bool waits) override;
+  void OnListening(bool only) override;
   void Reach(const Step& step) override;
 
   // A request to another service of the real corosync, such as "cpg_join".
