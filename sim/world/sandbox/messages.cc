@@ -3,6 +3,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
 
 namespace cmapsim {
@@ -36,7 +37,7 @@ bool SendMessage(int socket, const void* header, size_t size, const std::string&
 }
 
 bool ReceiveMessage(int socket, Message& received) {
-  std::string bytes(kMaxBytes, '\0');
+  std::array<char, kMaxBytes> bytes;  // not initialised, which would touch all its pages
   iovec part = {bytes.data(), bytes.size()};
   alignas(cmsghdr) char control[CMSG_SPACE(kMaxDescriptors * sizeof(int))] = {};
   msghdr message = {};
@@ -47,8 +48,7 @@ bool ReceiveMessage(int socket, Message& received) {
   const ssize_t size = TEMP_FAILURE_RETRY(recvmsg(socket, &message, MSG_CMSG_CLOEXEC));
   if (size == 0) errno = 0;
   if (size <= 0) return false;
-  bytes.resize(static_cast<size_t>(size));
-  received.bytes = std::move(bytes);
+  received.bytes.assign(bytes.data(), static_cast<size_t>(size));
   received.descriptors.clear();
   for (cmsghdr* part_of = CMSG_FIRSTHDR(&message); part_of != nullptr;
        part_of = CMSG_NXTHDR(&message, part_of)) {
