@@ -12,6 +12,7 @@
 
 #include <array>
 #include <cstring>
+#include <optional>
 #include <utility>
 
 #include "sim/core/process/process.h"
@@ -84,11 +85,15 @@ ChildHost::~ChildHost() {
   if (end_ >= 0) close(end_);
 }
 
-ErrorOr<void> ChildHost::Prepare() {
-  if (has_keeper())
-    return remover_.Start().map([this](const std::string& path) { facts_.directory = path; });
-  EmptyDirectory(facts_.directory);
-  return {};
+ErrorOr<void> ChildHost::Prepare(bool writes_files) {
+  if (!has_keeper()) {
+    EmptyDirectory(facts_.directory);
+    return {};
+  }
+  // Let the keeper make the directory if possible, which saves the remover's process.
+  const auto name = writes_files ? std::nullopt : NameWorldDirectory();
+  const ErrorOr<std::string> directory = name ? *name : remover_.Start();
+  return directory.map([this](const std::string& path) { facts_.directory = path; });
 }
 
 ErrorOr<void> ChildHost::Start(const IsolatedStart& first) {

@@ -27,7 +27,7 @@ class ChildHost final : public WorldHost {
                                                                         int input, int job);
   ~ChildHost() override;
 
-  [[nodiscard]] ErrorOr<void> Prepare() override;
+  [[nodiscard]] ErrorOr<void> Prepare(bool writes_files) override;
   [[nodiscard]] ErrorOr<void> Start(const IsolatedStart& first) override;
   [[nodiscard]] bool Ended(IsolatedEnd& end, int timeout_ms) override;
   void Kill() override;
@@ -37,7 +37,8 @@ class ChildHost final : public WorldHost {
  private:
   [[nodiscard]] bool has_keeper() const { return input_ < 0; }
 
-  DirectoryRemover remover_;  // until the kernel's keeper runs, or for a sandbox without namespaces
+  // For files that are written before the kernel's keeper runs, or a sandbox without namespaces.
+  DirectoryRemover remover_;
   int input_ = -1;
   int end_ = -1;  // can be read at the child's end: the socket to the keeper, or a pidfd
   pid_t child_ = -1;

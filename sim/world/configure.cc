@@ -96,6 +96,11 @@ SchedulingPolicy PolicyOf(const WorldSpec& spec) {
   return policy;
 }
 
+bool HasInitialFiles(const WorldSpec& spec) {
+  return spec.corosync || spec.files.tracks_syncs || !spec.files.earlier.empty() ||
+         spec.checkpoint.from >= 0;
+}
+
 ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host, WorldMemory& memory) {
   const auto* const exec = std::get_if<ExecEntry>(&spec.entry);
   const auto* const adopt = std::get_if<AdoptEntry>(&spec.entry);

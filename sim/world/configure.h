@@ -16,5 +16,8 @@ inline namespace world {
 [[nodiscard]] ErrorOr<void> Configure(const WorldSpec& spec, const HostFacts& host,
                                       WorldMemory& memory);
 
+// Whether files are written into the world's directory before its first process starts.
+[[nodiscard]] bool HasInitialFiles(const WorldSpec& spec);
+
 }  // namespace world
 }  // namespace cmapsim

@@ -88,7 +88,7 @@ ErrorOr<std::unique_ptr<World>> World::Start(std::shared_ptr<WorldHost> host, co
   const auto started =
       CheckLimitsForWorld()
           .and_then([&] { return adopts ? MapKernel(facts.files.kernel) : ErrorOr<void>(); })
-          .and_then([&] { return world->host_->Prepare(); })
+          .and_then([&] { return world->host_->Prepare(HasInitialFiles(spec)); })
           .and_then([&] { return world->MakeMemory(); })
           .and_then([&] { return world->FillMemory(); })
           .and_then([&] { return std::visit(load, scenario); })

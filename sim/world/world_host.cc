@@ -1,16 +1,21 @@
 #include "sim/world/world_host.h"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
+#include <sys/random.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
-#include <filesystem>
+#include <cerrno>
+#include <cstdint>
+#include <string_view>
 #include <utility>
 
 #include "sim/world/kernel/shared/capacity.h"
@@ -18,6 +23,35 @@
 namespace cmapsim {
 inline namespace world {
 namespace {
+
+constexpr char kDirectoryPrefix[] = "/dev/shm/cmapsim-";
+
+bool RemoveTreeAt(int parent, const char* name);
+
+// Closes `directory`.
+void RemoveEntries(int directory) {
+  DIR* const stream = fdopendir(directory);
+  if (stream == nullptr) return void(close(directory));
+  while (const dirent* const entry = readdir(stream)) {
+    const std::string_view name = entry->d_name;
+    if (name != "." && name != "..") RemoveTreeAt(directory, entry->d_name);
+  }
+  closedir(stream);
+}
+
+// Each run ends with this. std::filesystem::remove_all makes three times as many system calls.
+bool RemoveTreeAt(int parent, const char* name) {
+  if (unlinkat(parent, name, AT_REMOVEDIR) == 0 || errno == ENOENT) return true;
+  if (errno == ENOTDIR) return unlinkat(parent, name, 0) == 0;
+  constexpr int kFlags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
+  int directory = openat(parent, name, kFlags);
+  if (directory < 0 && errno == EACCES && fchmodat(parent, name, S_IRWXU, 0) == 0)
+    directory = openat(parent, name, kFlags);
+  if (directory < 0) return false;
+  fchmod(directory, S_IRWXU);
+  RemoveEntries(directory);
+  return unlinkat(parent, name, AT_REMOVEDIR) == 0;
+}
 
 // The body of the remover's process. It makes the directory, and sends its path or the error. It
 // removes the directory when `link` is closed, unless a message has dismissed it. All signals are
@@ -81,7 +115,7 @@ void DirectoryRemover::End() {
 }
 
 ErrorOr<std::string> MakeWorldDirectory() {
-  std::string path = "/dev/shm/cmapsim-XXXXXX";
+  std::string path = std::string(kDirectoryPrefix) + "XXXXXX";
   if (mkdtemp(path.data()) == nullptr) return SystemError("creating a directory in /dev/shm");
   // Root's programs may become other users, who must be able to enter. For any other caller the
   // directory stays private, because its layers hold copies of the caller's files.
@@ -89,21 +123,23 @@ ErrorOr<std::string> MakeWorldDirectory() {
   return path;
 }
 
-bool RemoveTree(const std::string& path) {
-  namespace fs = std::filesystem;
-  std::error_code error;
-  fs::remove_all(path, error);
-  if (!error) return true;
-  if (!fs::is_directory(fs::symlink_status(path, error))) return false;
-  chmod(path.c_str(), S_IRWXU);
-  EmptyDirectory(path);
-  return rmdir(path.c_str()) == 0;
+std::optional<std::string> NameWorldDirectory() {
+  constexpr std::string_view kLetters =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+  // Bypass getrandom(3), which a test program may have replaced with a mock.
+  std::array<uint8_t, 6> random;
+  if (syscall(SYS_getrandom, random.data(), random.size(), GRND_NONBLOCK) < 0) return {};
+  std::string path = kDirectoryPrefix;
+  for (const uint8_t number : random) path += kLetters[number % kLetters.size()];
+  struct stat status = {};
+  if (access("/dev/shm", W_OK | X_OK) != 0 || lstat(path.c_str(), &status) == 0) return {};
+  return path;
 }
 
+bool RemoveTree(const std::string& path) { return RemoveTreeAt(AT_FDCWD, path.c_str()); }
+
 void EmptyDirectory(const std::string& path) {
-  std::error_code error;
-  for (std::filesystem::directory_iterator at(path, error), end; at != end; at.increment(error))
-    RemoveTree(at->path());
+  RemoveEntries(open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
 }
 
 int MoveAboveWorldDescriptors(int fd) {

@@ -4,6 +4,7 @@
 
 #include <sys/types.h>
 
+#include <optional>
 #include <string>
 
 #include "sim/core/error_or.h"
@@ -44,8 +45,9 @@ class WorldHost {
 
   [[nodiscard]] const HostFacts& facts() const { return facts_; }
 
-  // Makes or empties the directory.
-  [[nodiscard]] virtual ErrorOr<void> Prepare() = 0;
+  // Makes or empties the directory. Unless the caller `writes_files` there before Start, it may be
+  // made only when the world begins.
+  [[nodiscard]] virtual ErrorOr<void> Prepare(bool writes_files) = 0;
   [[nodiscard]] virtual ErrorOr<void> Start(const IsolatedStart& first) = 0;
   // Waits up to `timeout_ms` (-1: without a limit), and returns whether all processes are gone.
   [[nodiscard]] virtual bool Ended(IsolatedEnd& end, int timeout_ms) = 0;
@@ -61,6 +63,8 @@ class WorldHost {
 
 // Makes a directory in /dev/shm for the files of a world, and returns its path.
 [[nodiscard]] ErrorOr<std::string> MakeWorldDirectory();
+// Returns an unused path for such a directory, or nothing if it probably could not be made.
+[[nodiscard]] std::optional<std::string> NameWorldDirectory();
 
 // A process that makes such a directory, and removes it when this object or its process has ended.
 // So no signal, however early, leaves the directory behind.

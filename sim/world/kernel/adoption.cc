@@ -14,6 +14,7 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <string_view>
 
 #include "sim/world/kernel/calls/descriptors.h"
 #include "sim/world/kernel/calls/memory.h"
@@ -36,9 +37,23 @@ stack_t own_handler_stack;
 
 bool has_adopted_code = false;  // a fork inherits it, and an exec clears it
 
+// As MakeWorldDirectory in sim/world/world_host.h. The directory exists if it has initial files.
+bool MakeDirectoryOfWorld() {
+  const Text<64> path = DirectoryOfWorld();
+  const long error = Syscall(SYS_mkdir, path.c_str(), 0700);
+  if (error == 0) Syscall(SYS_chmod, path.c_str(), Syscall(SYS_geteuid) == 0 ? 0755 : 0700);
+  if (error == 0 || error == -EEXIST) return true;
+  constexpr std::string_view kWhy =
+      "insufficient system resources: cannot create a directory in /dev/shm; free some space";
+  kWhy.copy(TheEnd().reason.data(), kWhy.size());
+  TheEnd().how = WorldEnd::kGivenUp;
+  return false;
+}
+
 void RemoveTree(long directory, const char* name) {
-  if (Syscall(SYS_unlinkat, directory, name, 0) != -EISDIR) return;
-  if (Syscall(SYS_unlinkat, directory, name, AT_REMOVEDIR) == 0) return;
+  const long error = Syscall(SYS_unlinkat, directory, name, AT_REMOVEDIR);
+  if (error == -ENOTDIR) Syscall(SYS_unlinkat, directory, name, 0);
+  if (error != -ENOTEMPTY) return;
   constexpr int kOwnRights = 0700;
   Syscall(SYS_fchmodat, directory, name, kOwnRights);
   const long fd = Syscall(SYS_openat, directory, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW);
@@ -147,13 +162,13 @@ void ForkWorldAndBecomeKeeper() {
   Syscall(SYS_close_range, kMemoryFd + 1, ~0U, 0);
   Syscall(SYS_prctl, PR_SET_CHILD_SUBREAPER, 1);
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
-  const long first = Syscall(SYS_clone, SIGCHLD, 0, 0, 0, 0);
+  Syscall(SYS_prctl, PR_SET_NAME, "world-keeper");  // sim/world/sandbox/processes.cc has this name
+  const long first = MakeDirectoryOfWorld() ? Syscall(SYS_clone, SIGCHLD, 0, 0, 0, 0) : -1;
   if (first == 0) {
     Syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &kAllSignals, nullptr, kMaskSize);
     Syscall(SYS_dup2, STDERR_FILENO, STDIN_FILENO);
     return;
   }
-  Syscall(SYS_prctl, PR_SET_NAME, "world-keeper");
   if (first > 0) AwaitEnd(first);
   KillAll();
   // Limit the wait, because KillAll misses a child that is not yet in the process table.

@@ -6,8 +6,8 @@ namespace cmapsim {
 inline namespace kernel {
 
 // Forks the first process, before the world begins, and returns in the child. The parent is the
-// keeper: at the world's end it kills all processes and removes the files. The world also ends when
-// the socket on standard input is closed.
+// keeper: it makes the world's directory, and at the world's end it kills all processes and removes
+// the files. The world also ends when the socket on standard input is closed.
 // An adopted process is there before its world, and is a child of the world's owner. So it can have
 // no sandbox, and needs this keeper.
 void ForkWorldAndBecomeKeeper();

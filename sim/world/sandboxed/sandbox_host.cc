@@ -42,7 +42,7 @@ ErrorOr<std::shared_ptr<SandboxHost>> SandboxHost::Make(int job, WorldFiles file
   return host;
 }
 
-ErrorOr<void> SandboxHost::Prepare() {
+ErrorOr<void> SandboxHost::Prepare(bool /*writes_files*/) {
   EmptyDirectory(facts_.directory);
   return {};
 }

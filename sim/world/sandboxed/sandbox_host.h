@@ -20,7 +20,7 @@ class SandboxHost final : public WorldHost {
   [[nodiscard]] static ErrorOr<std::shared_ptr<SandboxHost>> Make(int job = -1,
                                                                   WorldFiles files = {});
 
-  [[nodiscard]] ErrorOr<void> Prepare() override;
+  [[nodiscard]] ErrorOr<void> Prepare(bool writes_files) override;
   [[nodiscard]] ErrorOr<void> Start(const IsolatedStart& first) override {
     return isolation_->Start(first);
   }
