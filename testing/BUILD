@@ -293,6 +293,20 @@ sh_test(
 )
 
 sh_test(
+    name = "start_test",
+    size = "small",
+    srcs = ["tests/start_test.sh"],
+    data = [
+        "tests/limited.c",
+        ":library_file",
+        "//testing/include:header_files",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
+    ],
+    tags = NO_SANITIZER,
+)
+
+sh_test(
     name = "bad_bodies_test",
     size = "small",
     srcs = ["tests/bad_bodies_test.sh"],

@@ -162,7 +162,7 @@ void ForkWorldAndBecomeKeeper() {
   Syscall(SYS_close_range, kMemoryFd + 1, ~0U, 0);
   Syscall(SYS_prctl, PR_SET_CHILD_SUBREAPER, 1);
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &kAllSignals, nullptr, kMaskSize);
-  Syscall(SYS_prctl, PR_SET_NAME, "world-keeper");  // sim/world/sandbox/processes.cc has this name
+  Syscall(SYS_prctl, PR_SET_NAME, "world-keeper");  // the sandbox's launcher looks for this name
   const long first = MakeDirectoryOfWorld() ? Syscall(SYS_clone, SIGCHLD, 0, 0, 0, 0) : -1;
   if (first == 0) {
     Syscall(SYS_rt_sigprocmask, SIG_UNBLOCK, &kAllSignals, nullptr, kMaskSize);

@@ -1,5 +1,6 @@
 #include "sim/world/sandbox/keeper.h"
 
+#include <poll.h>
 #include <signal.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -11,6 +12,7 @@
 #include <cstdlib>
 
 #include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
 #include "sim/core/process/process.h"
 #include "sim/world/sandbox/processes.h"
 
@@ -37,6 +39,15 @@ std::string ReceiveText(int link) {
   return size > 0 ? std::string(text.data(), static_cast<size_t>(size)) : std::string();
 }
 
+// The launcher (isolation/launcher.h) exits by itself when the caller is gone. It first lets the
+// keeper of a test's world remove its directory, which nobody can do without the launcher.
+void AwaitIfLauncher(pid_t child) {
+  if (FirstLineOf(ProcOf(ProcIdOf(child)) + "/comm") != "sandbox-launch") return;
+  constexpr int kPatienceMs = 6000;
+  pollfd end = {static_cast<int>(syscall(SYS_pidfd_open, child, 0)), POLLIN, 0};
+  if (end.fd >= 0) poll(&end, 1, kPatienceMs);
+}
+
 // Reaps orphans until `child` or the caller has ended. SIGCHLD tells of both.
 void ReapOrphansUntilEnd(pid_t child, pid_t caller, int link) {
   sigset_t ends;
@@ -52,6 +63,7 @@ void ReapOrphansUntilEnd(pid_t child, pid_t caller, int link) {
       return;
     }
   }
+  AwaitIfLauncher(child);
   kill(child, SIGKILL);
 }
 

@@ -20,7 +20,9 @@
 #include <utility>
 
 #include "sim/core/process/files.h"
+#include "sim/core/process/proc.h"
 #include "sim/core/process/process.h"
+#include "sim/core/real_machine.h"
 #include "sim/core/text.h"
 #include "sim/world/sandbox/isolation/supervisor.h"
 #include "sim/world/sandbox/messages.h"
@@ -142,13 +144,41 @@ class Launcher {
   }
 
   // Kills all processes that are left, and those that they start meanwhile.
-  void EndAll() const {
+  void EndAll() {
     // This also reaches processes that cannot be found by their parent.
     if (options_.own_processes) kill(-1, SIGKILL);
+    if (!options_.own_processes) LetWorldKeepersFinish();
     EndOwnChildren();
   }
 
  private:
+  // When a test program is killed, the keeper of its world (sim/world/kernel/adoption.h) removes a
+  // directory in /dev/shm, which may be the machine's. Kills all other processes, and awaits that.
+  void LetWorldKeepersFinish() {
+    siginfo_t unused;
+    if (supervisor_.listener() < 0 || waitid(P_ALL, 0, &unused, WEXITED | WNOHANG | WNOWAIT) != 0)
+      return;
+    std::vector<int> keepers;  // pidfds
+    for (const pid_t process : Descendants()) {
+      if (FirstLineOf(ProcOf(ProcIdOf(process)) + "/comm") != "world-keeper") {
+        kill(process, SIGKILL);
+      } else if (const long fd = syscall(SYS_pidfd_open, process, 0); fd >= 0) {
+        keepers.push_back(static_cast<int>(fd));
+      }
+    }
+    const Nanos deadline = RealNow() + 5 * kSecond;
+    for (const int keeper : keepers) {
+      // The filter passes the keeper's calls to the supervisor.
+      std::array<pollfd, 2> polled = {{{keeper, POLLIN, 0}, {supervisor_.listener(), POLLIN, 0}}};
+      constexpr int kLookMs = 100;
+      while (polled[0].revents == 0 && RealNow() < deadline) {
+        poll(polled.data(), polled.size(), kLookMs);
+        if ((polled[1].revents & POLLIN) != 0 && !supervisor_.Serve()) break;
+      }
+      close(keeper);
+    }
+  }
+
   [[noreturn]] void RunCompanion(int ready) const {
     signals_.Restore();
     LeaveTerminalIfProtected();
