@@ -105,6 +105,16 @@ TEST_P(FaultsMatchLiveTest, ABlockedSignalComesOnlyAfterThePoll) {
   EXPECT_EQ(Comparable(Trace(**real, plan)), Comparable(expected));
 }
 
+// The handler interrupts a waiting ppoll, and its cmap_dispatch needs more than 1 MiB of stack.
+TEST_P(FaultsMatchLiveTest, AHandlerMayDispatchDuringAWait) {
+  const Plan plan = PlanOf(
+      "faults: [{fault: host.signal, signal: SIGUSR1, call: poll, nth: 2},"
+      " {fault: host.signal, signal: SIGUSR1, call: poll, nth: 3}]\n"
+      "steps: [{op: initialize}, {op: sigaction, signal: SIGUSR1,"
+      " on_signal: [{nth: 1, steps: [{op: dispatch, mode: ALL}]}]}, {op: dispatch, mode: ONE}]");
+  EXPECT_EQ(Comparable(Live(plan)), Comparable(Simulated(plan)));
+}
+
 // An allocation of pthread_create itself would fail it with EAGAIN, and so give another result.
 TEST_P(FaultsMatchLiveTest, AReaderThreadGivesTheSameResults) {
   const std::string library = "conformance/targets/reader_library.so";

@@ -90,6 +90,9 @@ struct OwnThread {
   bool lets_signals_in;  // the thread is in a call, and has not blocked signals yet (signals.h)
   uint64_t blocked;      // the program's signal mask, saved by BlockSignalsNow
   Call* waiting_call;    // while it waits for descriptors (descriptors/held_files.h)
+  // The next signal handler returns to `saved_mask` (KeepWaitMaskForHandlers in signals.h).
+  bool has_saved_mask;
+  uint64_t saved_mask;
 };
 
 // The calling thread's private data.

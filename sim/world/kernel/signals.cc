@@ -30,7 +30,6 @@ namespace {
 
 constexpr uint64_t kHasRestorer = 0x04000000;
 constexpr std::array<int, 6> kFaults = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, kCallSignal};
-constexpr int kCancelSignal = 32;  // the C library's signal for pthread_cancel
 
 // The program's own actions for kFaults.
 std::array<LinuxAction, kFaults.size()> fault_actions;
@@ -149,6 +148,19 @@ SignalMask MaskIn(const ucontext_t& context) {
   return mask;
 }
 
+// Completes KeepWaitMaskForHandlers. If several signals were pending, each has interrupted the
+// entry of the previous one's handler, and only the outermost frame returns to the program.
+void PutSavedMaskInFrame(ucontext_t* context) {
+  if (!std::exchange(Own().has_saved_mask, false)) return;
+  const auto is_entry = [](greg_t place) {
+    return place == reinterpret_cast<greg_t>(&CmapsimOnSignal) ||
+           place == reinterpret_cast<greg_t>(&OnFault);
+  };
+  while (is_entry(context->uc_mcontext.gregs[REG_RIP]))
+    context = reinterpret_cast<ucontext_t*>(context->uc_mcontext.gregs[REG_RDX]);
+  std::memcpy(&context->uc_sigmask, &Own().saved_mask, kMaskSize);
+}
+
 }  // namespace
 
 void OnFault(int signal, siginfo_t* information, void* given) {
@@ -170,6 +182,7 @@ void OnFault(int signal, siginfo_t* information, void* given) {
   SignalMask blocked = MaskIn(context);
   blocked |= action.mask | ((action.flags & SA_NODEFER) != 0 ? 0 : MaskOf(signal));
   blocked &= ~kOwnSignals;
+  PutSavedMaskInFrame(&context);
   const auto handler = reinterpret_cast<void (*)(int, siginfo_t*, void*)>(action.handler);
   if ((action.flags & SA_RESETHAND) != 0) action = {};
   Syscall(SYS_rt_sigprocmask, SIG_SETMASK, &blocked, nullptr, kMaskSize);
@@ -185,7 +198,7 @@ struct HandlerCall {
   int signal;
   siginfo_t* information;
   void* context;
-  bool in_call;  // the signal came while the kernel waited in a system call
+  bool in_call;  // the signal has interrupted the kernel's own code
 };
 
 // Runs a handler on the program's alternate stack. The kernel's own stack still has the frame of
@@ -232,6 +245,7 @@ extern "C" [[gnu::used]] void* CmapsimHandlerOf(int signal, siginfo_t* informati
   if (signal == SIGCHLD && information->si_code > 0)
     information->si_utime = information->si_stime = 0;
   AddOverruns(*information);
+  PutSavedMaskInFrame(static_cast<ucontext_t*>(given));
   const greg_t* const registers = static_cast<ucontext_t*>(given)->uc_mcontext.gregs;
   const bool in_call = static_cast<uint64_t>(registers[REG_RIP]) - kKernelAddress < kKernelSize;
   const uint64_t program_stack = Own().program_stack;
@@ -349,15 +363,11 @@ SignalsRun TakeSignals(const Call& call) {
       EndBy(signal);
     }
   }
-  if (run.ran && call.has_own_mask && pending != MaskOf(kCancelSignal)) {
-    const SignalMask mask = call.blocked & ~kOwnSignals;
-    Syscall(SYS_rt_sigsuspend, &mask, kMaskSize);
-  }
   return run;
 }
 
 bool HasSignalsToRun(const Call& call) {
-  return Me().closes || call.restarts || Pending(call) != 0;
+  return Me().closes || call.restarts || call.wait_mask || Pending(call) != 0;
 }
 
 void EndOrStopBySignal(const Call& call) {
@@ -374,6 +384,18 @@ void EndOrStopBySignal(const Call& call) {
     if (DefaultOf(signal) == ByDefault::kStops) StopBy(signal);
     if (IsCrash(signal) && FlushAtExit(signal, *call.context)) return;
     if (DefaultOf(signal) == ByDefault::kEnds) EndBy(signal);
+  }
+}
+
+void KeepWaitMaskForHandlers(const Call& call) {
+  const SignalMask mask = *call.wait_mask & ~kOwnSignals;
+  const SignalMask pending = PendingSignals() & ~mask;
+  for (int signal = 1; signal <= kMostSignals; ++signal) {
+    if ((pending & MaskOf(signal)) == 0 || !HasHandler(signal)) continue;
+    Own().has_saved_mask = true;
+    Own().saved_mask = call.blocked;
+    std::memcpy(&call.context->uc_sigmask, &mask, sizeof mask);
+    return;
   }
 }
 

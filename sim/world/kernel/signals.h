@@ -46,12 +46,11 @@ void BlockSignalsNow();
 
 // What TakeSignals has done.
 struct SignalsRun {
-  bool ran = false;      // a handler has run, or will when the program goes on
+  bool ran = false;      // a handler will run when the program goes on
   bool restarts = true;  // all those handlers have SA_RESTART
 };
 // Looks at the pending signals that the call lets through. Their handlers run when the program goes
-// on; here only if the call has a mask of its own. A signal without a handler may end or stop the
-// process here.
+// on. A signal without a handler may end or stop the process here.
 [[nodiscard]] SignalsRun TakeSignals(const Call& call);
 
 // Whether a signal acts when the program goes on after this call.
@@ -59,6 +58,10 @@ struct SignalsRun {
 // Carries out the default action of pending signals before the program goes on. If Linux ended or
 // stopped the process by itself, nobody would pass the turn on.
 void EndOrStopBySignal(const Call& call);
+// As Linux does, returns from an interrupted call with its Call::wait_mask, and lets the return of
+// the handler restore the program's mask. A handler must not run inside the call, because it may
+// need more stack than the kernel has: cmap_dispatch alone takes 1 MiB.
+void KeepWaitMaskForHandlers(const Call& call);
 
 // Raises `signal` with Thread::exit_handler as its handler, which flushes the process's output. It
 // runs when the program goes on, right above its frames. Returns false if there is no such handler.

@@ -329,6 +329,7 @@ long Execute(Call& call) {
   NoteDescriptors(call.number, given, result);
   NoteCall(call.number, row.undo, given, result);
   call.restarts = std::exchange(Own().restarts, false) && result == -EINTR;
+  if (result != -EINTR) call.wait_mask.reset();
   if (is_work) CountSystemCall(result);
   Record(call.number, given, result);
   return result;
@@ -340,6 +341,7 @@ void Finish(const Call& call, long result) {
   std::memcpy(&call.context->uc_sigmask, &call.blocked, sizeof call.blocked);
   if (std::exchange(Me().closes, false)) return void(FlushAtExit(kCloseSignal, *call.context));
   EndOrStopBySignal(call);
+  if (call.wait_mask) KeepWaitMaskForHandlers(call);
   if (!call.restarts) return;
   registers[REG_RAX] = call.number;
   registers[REG_RIP] -= kCallSize;

@@ -6,6 +6,7 @@
 #include <ucontext.h>
 
 #include <cstdint>
+#include <optional>
 
 #include "sim/world/kernel/shared/memory.h"
 #include "sim/world/kernel/signals.h"
@@ -20,11 +21,12 @@ struct Call {
   long number;
   uint64_t arguments[6];
   SignalMask blocked = 0;         // the signals that the program has blocked
-  bool has_own_mask = false;      // `blocked` holds only while the call waits
   bool blocks_late = false;       // not `blocked`, but OwnThread::blocked has the program's mask
   bool restarts = false;          // the call begins again after the signal handlers
   ucontext_t* context = nullptr;  // null in a shortcut (shortcuts.h)
   FileEntry* files = nullptr;     // one for each path argument, which then holds Linux's path
+  // Replaces `blocked` during the wait of a call such as ppoll, and for the handlers that end it.
+  std::optional<SignalMask> wait_mask = {};
 
   [[nodiscard]] int Int(int i) const { return static_cast<int>(arguments[i]); }
   template <typename T>

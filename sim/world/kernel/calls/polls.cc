@@ -23,6 +23,7 @@
 #include "sim/world/kernel/network/readiness.h"
 #include "sim/world/kernel/proc/process_table.h"
 #include "sim/world/kernel/scheduler.h"
+#include "sim/world/kernel/signals.h"
 #include "sim/world/kernel/syscall.h"
 
 namespace cmapsim {
@@ -72,15 +73,18 @@ long RepeatPollingUntil(const Call& call, uint32_t awaits, Nanos deadline, Look 
     if (idle && !outside) ExpectWakeup(*idle);
     if (WaitInterrupted(call, outside ? awaits | kOutside : awaits, deadline, false)) return -EINTR;
   }
+  // Even without a wait, ppoll and pselect take a signal that only their own mask lets in.
+  const bool is_epoll = call.number == SYS_epoll_pwait || call.number == SYS_epoll_pwait2;
+  if (!waits && call.wait_mask && !is_epoll && TakeSignals(call).ran) return -EINTR;
   if (!waits) ChargeEmptyPoll();
   return 0;
 }
 
 // ppoll, pselect6 and epoll_pwait have a mask of signals for the time of the wait.
-Call WithMask(const Call& call, const SignalMask* mask) {
+Call WithMask(Call& call, const SignalMask* mask) {
+  if (mask != nullptr && *mask != call.blocked) call.wait_mask = *mask;
   Call masked = call;
-  if (mask != nullptr) masked.blocked = *mask;
-  masked.has_own_mask = masked.blocked != call.blocked;
+  masked.blocked = call.wait_mask.value_or(call.blocked);
   return masked;
 }
 
@@ -341,8 +345,8 @@ long AwaitSignal(Call& call) {
   if (!IsTimeout(call.Pointer<timespec>(2))) return -EINVAL;
   const Nanos deadline = After(call.Pointer<timespec>(2));
   // Block the awaited signals, so that this call receives them instead of a handler.
-  const SignalMask blocked = call.blocked | *call.Pointer<SignalMask>(0);
-  const Call masked = WithMask(call, &blocked);
+  Call masked = call;
+  masked.blocked |= *call.Pointer<SignalMask>(0);
   const timespec at_once = {};
   for (;;) {
     const long result =

@@ -87,7 +87,7 @@ struct Unfinished {
 std::optional<Unfinished> unfinished;
 
 bool NeedsFrame(long number) {
-  // A helper's signal handlers do almost nothing, so they can run on the shortcuts' stack.
+  // Of the calls with a signal mask, only this one is frequent.
   if (number == SYS_ppoll && IsHelper(Me())) return false;
   constexpr std::array kCalls = {SYS_clone,        SYS_fork,          SYS_vfork,
                                  SYS_ppoll,        SYS_pselect6,      SYS_epoll_pwait,

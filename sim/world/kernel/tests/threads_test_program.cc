@@ -301,7 +301,53 @@ void MaskWithoutWait() {
   raise(SIGUSR1);
   epoll_event event = {};
   Print("epoll_pwait", epoll_pwait(epoll_create1(0), &event, 1, 0, &none));
+  const timespec at_once = {};
+  Print("ppoll", ppoll(nullptr, 0, &at_once, &none));
   sigprocmask(SIG_UNBLOCK, &one, nullptr);
+}
+
+bool IsBlockedNow(int signal) {
+  sigset_t now = {};
+  sigprocmask(SIG_BLOCK, nullptr, &now);
+  return sigismember(&now, signal) == 1;
+}
+
+// Makes a system call below a frame that is larger than the kernel's own stack.
+void HandleWithLargeFrame(int signal) {
+  std::array<volatile char, 3 << 20> frame;
+  for (size_t i = 0; i < frame.size(); i += 64) frame[i] = 1;
+  Print("the handler of", signal);
+  Print("it has the mask of the wait", IsBlockedNow(SIGHUP) && !IsBlockedNow(SIGTERM));
+}
+
+void HandlersAfterMaskedWaits() {
+  static sigjmp_buf back;
+  sigset_t usual = {};
+  sigset_t of_wait = {};
+  sigset_t before = {};
+  for (const int number : {SIGUSR1, SIGUSR2, SIGTERM}) sigaddset(&usual, number);
+  sigaddset(&of_wait, SIGHUP);
+  sigprocmask(SIG_SETMASK, &usual, &before);
+  signal(SIGUSR1, &HandleWithLargeFrame);
+  signal(SIGUSR2, &HandleWithLargeFrame);
+  const timespec at_once = {};
+  const std::function<int()> waits[] = {
+      [&] { return sigsuspend(&of_wait); }, [&] { return ppoll(nullptr, 0, nullptr, &of_wait); },
+      [&] { return pselect(0, nullptr, nullptr, nullptr, &at_once, &of_wait); }};
+  for (const auto& wait : waits) {
+    for (const bool has_two : {false, true}) {
+      raise(SIGUSR1);
+      if (has_two) raise(SIGUSR2);
+      Print("the wait", wait());
+      Print("the mask is restored", IsBlockedNow(SIGTERM) && !IsBlockedNow(SIGHUP));
+    }
+  }
+  signal(SIGUSR1, [](int /*signal*/) { siglongjmp(back, 1); });
+  static int jumps = 0;
+  sigsetjmp(back, 1);
+  if (++jumps < 500 && raise(SIGUSR1) == 0) sigsuspend(&of_wait);
+  Print("jumps out of sigsuspend", jumps);
+  sigprocmask(SIG_SETMASK, &before, nullptr);
 }
 
 void TwoSignals() {
@@ -388,6 +434,7 @@ const Sections kSections = {{"CloseDuringPoll", &CloseDuringPoll, Needs::kHost},
                             {"PreferWriters", &PreferWriters, Needs::kWorld},
                             {"HandOverToWriter", &HandOverToWriter, Needs::kCase},
                             {"MaskWithoutWait", &MaskWithoutWait, Needs::kHost},
+                            {"HandlersAfterMaskedWaits", &HandlersAfterMaskedWaits, Needs::kWorld},
                             {"TwoSignals", &TwoSignals, Needs::kWorld},
                             {"InvalidArguments", &InvalidArguments, Needs::kHost},
                             {"RestartOfTimedWaits", &RestartOfTimedWaits, Needs::kCase},
