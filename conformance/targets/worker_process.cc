@@ -53,9 +53,7 @@ std::string CallersPath() {
 
 ErrorOr<std::unique_ptr<WorkerProcess>> WorkerProcess::Start(WorkerOptions options) {
   NoteOutOfMemoryKills();
-  const auto memory_limit = MemoryLimit();
-  if (!memory_limit) return Error(memory_limit.error());
-  std::unique_ptr<WorkerProcess> worker(new WorkerProcess(std::move(options), *memory_limit));
+  std::unique_ptr<WorkerProcess> worker(new WorkerProcess(std::move(options), MemoryLimit()));
   ErrorOr<void> launched = worker->Launch();
   // Try again after SIGKILL, which more likely came from outside than from the library.
   if (!launched && worker->died_of() == SIGKILL) launched = worker->Launch();

@@ -25,7 +25,7 @@ using Words = std::vector<std::string>;
 struct ParsedUse {
   explicit ParsedUse(const Words& words, const std::vector<CommandFact>& facts = {}) {
     WritableDirectories().clear();
-    MemoryLimitText() = kDefaultMemoryLimit;
+    EXPECT_TRUE(SetMemoryLimit(kDefaultMemoryLimit).has_value());
     commands = AddCommands(line, "findings", words.front());
     command().SetFailure([this](const std::string& problem) {
       refusal = problem;

@@ -62,7 +62,7 @@ RunBounds BoundsFor(const ClusterPlan& plan, const Builds& builds) {
   if (builds.real_time) bounds.real_limit_ns = 0;
   // In real time allocations are not limited, because only the simulated kernel can lift that limit
   // for a sanitizer.
-  bounds.memory_limit = MemoryLimit().value_or(0);
+  bounds.memory_limit = MemoryLimit();
   if (!builds.real_time) bounds.LimitAllocations(bounds.memory_limit);
   return bounds;
 }
@@ -187,7 +187,7 @@ ErrorOr<Builds> FindBuilds(const BuildOptions& options, const std::string& optio
     builds.has_coverage = false;
     builds.words += " --real-time";
   }
-  return CheckWritable().and_then(&MemoryLimit).map([&](uint64_t /*limit*/) { return builds; });
+  return CheckWritable().map([&] { return builds; });
 }
 
 const std::string& Builds::version() const {

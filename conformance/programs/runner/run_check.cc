@@ -36,9 +36,8 @@ RunCheck::RunCheck(const std::string& command, std::shared_ptr<SandboxHost> host
   plan_.horizon_ns = kDay;
   fcntl(said_.fd(), F_SETFL, O_APPEND);
   spec_.files.changes = FileSpec::kPrivate;
-  spec_.bounds = {.until_ns = kDay,
-                  .real_limit_ns = kCheckSeconds * kSecond,
-                  .memory_limit = MemoryLimit().value_or(0)};
+  spec_.bounds = {
+      .until_ns = kDay, .real_limit_ns = kCheckSeconds * kSecond, .memory_limit = MemoryLimit()};
   spec_.output = spec_.errors = said_.fd();
   // The first process of the world keeps these descriptors, whatever the check's processes close.
   std::vector<std::string> paths;

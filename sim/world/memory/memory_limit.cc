@@ -4,16 +4,30 @@
 
 namespace cmapsim {
 inline namespace world {
+namespace {
 
-std::string& MemoryLimitText() {
-  static std::string text = kDefaultMemoryLimit;
-  return text;
+struct GivenMemoryLimit {
+  std::string text;
+  uint64_t bytes;
+};
+
+GivenMemoryLimit& TheMemoryLimit() {
+  static GivenMemoryLimit limit = {kDefaultMemoryLimit, ParseSize(kDefaultMemoryLimit).value_or(0)};
+  return limit;
 }
 
-ErrorOr<uint64_t> MemoryLimit() {
-  if (const auto bytes = ParseSize(MemoryLimitText())) return *bytes;
-  return Error("--memory-limit: " + SizeProblem(MemoryLimitText()));
+}  // namespace
+
+ErrorOr<void> SetMemoryLimit(const std::string& text) {
+  const auto bytes = ParseSize(text);
+  if (!bytes) return Error(SizeProblem(text));
+  TheMemoryLimit() = {text, *bytes};
+  return {};
 }
+
+uint64_t MemoryLimit() { return TheMemoryLimit().bytes; }
+
+const std::string& MemoryLimitText() { return TheMemoryLimit().text; }
 
 std::string MemoryLimitWords() {
   return MemoryLimitText() == kDefaultMemoryLimit ? "" : " --memory-limit=" + MemoryLimitText();

@@ -14,10 +14,12 @@ inline constexpr char kDefaultMemoryLimit[] = "2GiB";
 // Test programs take the limit from this environment variable.
 inline constexpr char kMemoryLimitVariable[] = "CMAPSIM_MEMORY_LIMIT";
 
-// The option's value, as the user wrote it.
-[[nodiscard]] std::string& MemoryLimitText();
-// The limit in bytes; 0 means no limit. Fails if the value is not a size.
-[[nodiscard]] ErrorOr<uint64_t> MemoryLimit();
+// Fails if the text is not a size.
+[[nodiscard]] ErrorOr<void> SetMemoryLimit(const std::string& text);
+// The limit in bytes; 0 means no limit.
+[[nodiscard]] uint64_t MemoryLimit();
+// The limit as the user wrote it.
+[[nodiscard]] const std::string& MemoryLimitText();
 // " --memory-limit=SIZE" for a command line that is printed, or nothing for the default.
 [[nodiscard]] std::string MemoryLimitWords();
 

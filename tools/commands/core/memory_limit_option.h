@@ -8,7 +8,7 @@ namespace cmapsim {
 inline namespace tools {
 
 inline void AddMemoryLimitOption(CommandLine& line) {
-  line.AddOption("--memory-limit", "SIZE", MemoryLimitText(),
+  line.AddParsed("--memory-limit", "SIZE", &SetMemoryLimit, &MemoryLimitText,
                  "Maximum memory of a program or a daemon; 0 for no limit (default: 2GiB)");
 }
 

@@ -43,12 +43,11 @@ ErrorOr<ProgramRunLimits> BoundsOf(const ProgramLine& options) {
   bounds.cpu_seconds = *cpu_ns / kSecond;
   bounds.real_seconds = std::max(bounds.real_seconds, 2 * bounds.cpu_seconds);
   const auto output = ParseSize(options.output_limit);
-  if (!output || *output == 0 || *output > std::numeric_limits<int64_t>::max())
-    return Error("--output-limit=" + options.output_limit + ": expected a size, such as 64MiB");
+  if (!output) return Error("--output-limit: " + SizeProblem(options.output_limit));
+  if (*output == 0 || *output > std::numeric_limits<int64_t>::max())
+    return Error("--output-limit: a search needs a limit from 1 byte to 8 EiB, such as 64MiB");
   bounds.output_bytes = static_cast<int64_t>(*output);
-  const auto memory = MemoryLimit();
-  if (!memory) return Error(memory.error());
-  bounds.memory_bytes = *memory;
+  bounds.memory_bytes = MemoryLimit();
   return bounds;
 }
 

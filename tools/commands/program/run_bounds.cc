@@ -129,9 +129,7 @@ ErrorOr<RunBounds> BoundsOf(const BoundOptions& options, const Plan& plan, bool 
     if (!size) return Error("--output-limit: " + SizeProblem(options.output_limit));
     bounds.output_limit = *size;
   }
-  const auto memory_limit = MemoryLimit();
-  if (!memory_limit) return Error(memory_limit.error());
-  bounds.memory_limit = *memory_limit;
+  bounds.memory_limit = MemoryLimit();
   return bounds;
 }
 

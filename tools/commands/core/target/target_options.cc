@@ -271,7 +271,6 @@ TargetSpec SpecOf(const TestSetup& setup, std::string worker, Transport transpor
 
 ErrorOr<TestSetup> PrepareTestSetup(const TargetOptions& given) {
   if (auto checked = CheckWritable(); !checked) return Error(checked.error());
-  if (const auto limit = MemoryLimit(); !limit) return Error(limit.error());
   if (auto enough = CheckLimits(); !enough) return Error(enough.error());
   TargetOptions options = given;
   if (options.served) {
