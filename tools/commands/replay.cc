@@ -113,6 +113,8 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   world->spec.bounds = *bounds;
   world->spec.recording.traces = true;
   world->spec.output = STDERR_FILENO;
+  CrashStackKeeper crash;
+  world->spec.watcher = &crash;
   if (auto used = (*debugger)->UseProgram(world->spec, *plan); !used) return Error(used.error());
   ErrorOr<RunResult> ended;
   const auto debugged =
@@ -121,7 +123,8 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   if (!debugged) return Error(debugged.error());
   PrintPlanNotes(options.run.plan, *plan, ended->trace, PlanUseForProgram(*corosync));
   for (const std::string& note : ended->told) Inform("cmapsim: note: " + note);
-  const RunVerdict verdict = VerdictOnRun(*ended, *bounds, StackOfCrash(*ended));
+  const RunVerdict verdict =
+      VerdictOnRun(*ended, OutcomeInNotes(*ended), *bounds, crash.StackOfCrash(*ended));
   Replayed run = {.trace = {}, .status = verdict.status};
   for (std::string_view rest = ended->trace; !rest.empty();) {
     const TraceLine line = TakeLine(rest);

@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "conformance/debug/crash_keeper.h"
 #include "conformance/debug/unwind.h"
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/programs/runner/program_file.h"
@@ -21,6 +20,7 @@
 #include "sim/plan/plan.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/runtime/calls/handle_notes.h"
 #include "sim/world/environment.h"
 #include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/isolation/isolation.h"
@@ -69,11 +69,10 @@ struct RunOptions {
 };
 
 // Keeps the stack of a crash, and those of all threads if the world ends the run.
-class RunWatch final : public CrashKeeper<CallStack> {
+class RunWatch final : public CrashStackKeeper {
  public:
   explicit RunWatch(const RunBounds& bounds)
-      : CrashKeeper([](const WorldStop& stop) { return StackOf(stop, stop.subject()); }),
-        may_idle_(bounds.until_by == TimeBoundSource::kUser) {}
+      : may_idle_(bounds.until_by == TimeBoundSource::kUser) {}
 
   StopRequest Request() override {
     StopRequest request = CrashKeeper::Request();
@@ -106,14 +105,13 @@ ErrorOr<std::vector<std::string>> VariablesOf(const RunOptions& options) {
 
 // Notes that a test must not ignore. With --strict they decide the exit status.
 std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& review,
-                                 const RunResult& run) {
+                                 const RunResult& run, const ProgramOutcome& noted,
+                                 const NotedHandles& handles) {
   std::vector<std::string> notes = review.notes;
   for (std::string& note : notes) note.insert(0, options.plan + ": ");
   notes.insert(notes.end(), options.notes_on_file.begin(), options.notes_on_file.end());
   notes.insert(notes.end(), run.told.begin(), run.told.end());
-  ProgramOutcome outcome;
-  ReadNotes(run.notes, /*end_ns=*/-1, outcome);
-  for (const HandleMisuse& misuse : outcome.misuses) AddIfNew(misuse.sentence, notes);
+  for (const HandleMisuse& misuse : noted.misuses) AddIfNew(misuse.sentence, notes);
   if (options.dump_keys && !DecodeKeys(run.encoded_keys))
     notes.emplace_back(
         "--dump-keys: the keys are unknown, because the program was terminated from outside");
@@ -132,7 +130,7 @@ std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& re
     notes.push_back(std::to_string(run.connections_left) +
                     (run.connections_left == 1 ? " connection was" : " connections were") +
                     " open when the program ended, because it did not call cmap_finalize" +
-                    OpenersOfConnections(run));
+                    OpenersOfConnections(handles, run.connections_left));
   }
   return notes;
 }
@@ -148,7 +146,9 @@ ErrorOr<void> PrintKeys(const RunResult& run) {
 int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult& run,
                    const PreparedWorld& world, const RunWatch& watch) {
   const RunBounds& bounds = world.spec.bounds;
-  const CallStack crash = StackOfCrash(run, watch.kept().value_or(CallStack()));
+  const CallStack crash = watch.StackOfCrash(run);
+  const ProgramOutcome noted = OutcomeInNotes(run);
+  const NotedHandles handles = ReadHandleNotes(run.notes);
   if (!options.trace.empty()) {
     if (auto written = WriteOutput(options.trace, run.trace); !written) {
       return FailWith(written.error());
@@ -167,12 +167,12 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
     Inform("cmapsim: " + (crash.program.empty() ? "a process" : crash.program) + " crashed:");
   for (const std::string& line : LinesOf(crash)) Inform("cmapsim:   " + line);
   const std::string closed =
-      StatusOfEnding(run, bounds) == kConforms ? "" : SentenceOnClosedHandleIn(run);
+      StatusOfEnding(run, bounds) == kConforms ? "" : SentenceOnClosedHandleIn(handles);
   if (!closed.empty()) Inform("cmapsim: " + closed);
   for (const std::string& sentence : world.told) {
     Inform("cmapsim: " + sentence);
   }
-  const RunVerdict verdict = VerdictOnRun(run, bounds, crash);
+  const RunVerdict verdict = VerdictOnRun(run, noted, bounds, crash);
   if (!verdict.report.empty()) Inform("cmapsim: " + verdict.report);
   const int status = options.pass_status ? ExitStatusOfProgram(run, bounds) : verdict.status;
   PlanReview review = ReviewPlan(
@@ -182,7 +182,7 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
     review.notes.insert(review.notes.end(), review.missed.begin(), review.missed.end());
     review.missed.clear();
   }
-  const std::vector<std::string> notes = NotesOf(options, review, run);
+  const std::vector<std::string> notes = NotesOf(options, review, run, noted, handles);
   for (const std::string& note : notes) {
     Inform("cmapsim: note: " + note);
   }

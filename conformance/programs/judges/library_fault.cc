@@ -97,9 +97,10 @@ class LibraryJudge {
     if ((kind_ == FindingKind::kNoEnd || kind_ == FindingKind::kWaits) && LibraryWaitsItself()) {
       return (ended_.function.empty() ? ended_.innermost : ended_.function) + " does not return";
     }
-    for (const DefectId id : run_.library_defects) {
-      if (CanExplainFinding(RowOf(id).effect)) return std::string(RowOf(id).text);
-    }
+    if (const LibraryDefect* const defect =
+            DefectBehindEnding(run_, kind_ == FindingKind::kCrash ? ended_.innermost : "");
+        defect != nullptr && CanExplainFinding(defect->effect))
+      return std::string(defect->text);
     if (kind_ == FindingKind::kMisuses || ProgramLeavesConnectionOpen()) return {};
     if (kind_ == FindingKind::kLeftOpen && LeaksOfLibrary(run_) > LeaksOfLibrary(baseline_.run)) {
       const std::string known = FindKnownDefect();
@@ -233,19 +234,11 @@ class LibraryJudge {
            });
   }
 
-  [[nodiscard]] bool IsInLibraryOfDefect() const {
-    return std::ranges::any_of(run_.library_defects, [this](DefectId id) {
-      return ended_.innermost.starts_with(RowOf(id).library);
-    });
-  }
-
   [[nodiscard]] bool CanExplainFinding(DefectEffect effect) const {
     const bool lives = baseline_.change_ns >= 0 || baseline_.signal_ns >= 0;
     switch (effect) {
       case DefectEffect::kCrash:
-        // The program may crash by itself before the library does, so the place decides.
-        return kind_ == FindingKind::kCrash && IsInLibraryOfDefect() &&
-               !DamagedMemory(baseline_, run_);
+        return kind_ == FindingKind::kCrash && !DamagedMemory(baseline_, run_);
       case DefectEffect::kSpin:
         return kind_ == FindingKind::kSpins || kind_ == FindingKind::kNoEnd ||
                kind_ == FindingKind::kWaits;
@@ -319,6 +312,16 @@ std::string LibraryFault(const Baseline& baseline, const Trial& trial, const Pro
 std::string KnownLibraryFault(const Baseline& baseline, const Trial& trial,
                               const ProgramOutcome& run, FindingKind kind) {
   return LibraryJudge(baseline, trial, run, kind).FindKnownDefect();
+}
+
+const LibraryDefect* DefectBehindEnding(const ProgramOutcome& run, std::string_view crash_place) {
+  for (const DefectId id : run.library_defects) {
+    const LibraryDefect& defect = RowOf(id);
+    // The program may crash by itself before the library does, so the place decides.
+    if (defect.effect == DefectEffect::kSpin || crash_place.starts_with(defect.library))
+      return &defect;
+  }
+  return nullptr;
 }
 
 void BlameTool(const Trial& trial, const ProgramOutcome& run, ProgramFinding& finding) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "conformance/programs/judges/judge_program.h"
 #include "conformance/programs/runs/baseline.h"
@@ -23,6 +24,12 @@ inline namespace programs {
 // As LibraryFault, but only by the recorded defects that follow from the run's faults.
 [[nodiscard]] std::string KnownLibraryFault(const Baseline& baseline, const Trial& trial,
                                             const ProgramOutcome& run, FindingKind kind);
+
+// Returns the known defect that has ended the run with a spin or a crash, or null. `crash_place`
+// begins with the file name of the innermost frame outside the language's libraries, and is empty
+// without a crash.
+[[nodiscard]] const LibraryDefect* DefectBehindEnding(const ProgramOutcome& run,
+                                                      std::string_view crash_place);
 
 // Marks the finding if a tool of corosync that runs as a child is to blame: it has crashed, or has
 // exited with 0 after an error, which its caller must take for success.

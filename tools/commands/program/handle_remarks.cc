@@ -1,11 +1,9 @@
 #include "tools/commands/program/handle_remarks.h"
 
-#include <cstddef>
 #include <vector>
 
 #include "conformance/debug/unwind.h"
 #include "sim/core/lists.h"
-#include "sim/runtime/calls/handle_notes.h"
 
 namespace cmapsim {
 inline namespace tools {
@@ -17,10 +15,9 @@ std::string WithPlace(const NotedCall& call) {
 
 }  // namespace
 
-std::string OpenersOfConnections(const RunResult& run) {
+std::string OpenersOfConnections(const NotedHandles& handles, size_t left) {
   constexpr size_t kMostNamed = 8;
-  const NotedHandles handles = ReadHandleNotes(run.notes);
-  if (handles.open.size() != run.connections_left) return {};
+  if (handles.open.size() != left) return {};
   std::vector<std::string> frames;
   std::string text;
   for (const auto& [number, opener] : handles.open) {
@@ -30,8 +27,7 @@ std::string OpenersOfConnections(const RunResult& run) {
   return text;
 }
 
-std::string SentenceOnClosedHandleIn(const RunResult& run) {
-  const NotedHandles handles = ReadHandleNotes(run.notes);
+std::string SentenceOnClosedHandleIn(const NotedHandles& handles) {
   if (!handles.use_of_closed) return {};
   return "a handle that " + handles.closer + " had already closed was passed to " +
          WithPlace(*handles.use_of_closed);

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "conformance/programs/runs/outcome.h"
+#include "conformance/programs/judges/judges.h"
+#include "conformance/programs/judges/library_fault.h"
 #include "sim/core/text.h"
 #include "sim/runtime/defects/library_defects.h"
 #include "sim/runtime/sanitizers/reports.h"
@@ -15,37 +17,41 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// Returns the known defect of a library that has ended the run, or null.
-const LibraryDefect* DefectBehindEnding(const RunResult& run, const CallStack& crash) {
-  ProgramOutcome outcome;
-  ReadNotes(run.notes, /*end_ns=*/-1, outcome);
+std::string_view FileOfCrash(const CallStack& crash) {
   const auto place = std::ranges::find_if_not(crash.frames, &IsRuntimeFrame);
-  for (const DefectId id : outcome.library_defects) {
-    const LibraryDefect& defect = RowOf(id);
-    const bool crashes_there =
-        place != crash.frames.end() && BaseNameOf(place->module).starts_with(defect.library);
-    if (defect.effect == DefectEffect::kSpin || crashes_there) return &defect;
-  }
-  return nullptr;
+  return place == crash.frames.end() ? std::string_view() : BaseNameOf(place->module);
 }
 
 }  // namespace
 
-CallStack StackOfCrash(const RunResult& run, const CallStack& seen) {
+CrashStackKeeper::CrashStackKeeper()
+    : CrashKeeper([](const WorldStop& stop) { return StackOf(stop, stop.subject()); }) {}
+
+CallStack CrashStackKeeper::StackOfCrash(const RunResult& run) const {
   if (run.crash == 0 && run.ending.kind != EndingKind::kCrash) return {};
+  const CallStack seen = kept().value_or(CallStack());
   return seen.frames.empty() ? StackOf(run.frames) : seen;
 }
 
-RunVerdict VerdictOnRun(const RunResult& run, const RunBounds& bounds, const CallStack& crash) {
+ProgramOutcome OutcomeInNotes(const RunResult& run) {
+  ProgramOutcome outcome;
+  ReadNotes(run.notes, /*end_ns=*/-1, outcome);
+  return outcome;
+}
+
+RunVerdict VerdictOnRun(const RunResult& run, const ProgramOutcome& noted, const RunBounds& bounds,
+                        const CallStack& crash) {
   RunVerdict verdict = {.status = StatusOfEnding(run, bounds)};
   // The report itself may be in a log file, and the program may have continued after it.
-  const std::vector<SanitizerReport> reports = SanitizerReportsIn(SanitizerOutputIn(run.notes));
+  const std::vector<SanitizerReport>& reports = noted.sanitizer_reports;
   if (!reports.empty()) {
     verdict.status = kFinding;
     verdict.report = "a sanitizer reports " + reports.front().summary;
   }
-  if (verdict.status != kFinding) return verdict;
-  if (const LibraryDefect* const defect = DefectBehindEnding(run, crash)) {
+  // A library's defect can explain the report of its own crash, but no other report.
+  if (verdict.status != kFinding || !std::ranges::all_of(reports, &IsReportOfSignal))
+    return verdict;
+  if (const LibraryDefect* const defect = DefectBehindEnding(noted, FileOfCrash(crash))) {
     verdict.unjudged = "the program cannot be judged, because a library has a known defect: " +
                        std::string(defect->text);
   }

@@ -67,10 +67,26 @@ if [[ -x $work/qb ]]; then
   write_plan 'faults: [{fault: host.epoll_create1.errno, errno: EMFILE}]'
   run 2 --plan="$work/plan.yaml" -- "$work/qb"
   says 'a library has a known defect: qb_loop_create'
+  # The stack of a child's crash needs a watcher.
+  write_plan 'faults: [{fault: host.epoll_create1.errno, errno: EMFILE, process: qb}]'
+  call 2 replay "$work/plan.yaml" -- sh -c "'$work/qb' || exit 1"
+  says 'a library has a known defect: qb_loop_create'
 fi
 write_plan 'faults: [{fault: host.send.errno, errno: EAGAIN, from: 2}]'
 run 2 --plan="$work/plan.yaml" --call-limit=2000 -- corosync-cmapctl -g totem.version
 says 'a library has a known defect: while its socket is full'
+# That defect does not explain a sanitizer's earlier report.
+echo '#include <corosync/cmap.h>
+int main(int argc, char** argv) {
+  cmap_handle_t handle = 0;
+  volatile int sum = INT32_MAX;
+  sum += argc;
+  return cmap_initialize(&handle) != CS_OK || cmap_inc(handle, "app.count") != CS_OK;
+}' >"$work/overflows.c"
+if compiled overflows cc -fsanitize=undefined "$work/overflows.c" -lcmap; then
+  run 1 --plan="$work/plan.yaml" --call-limit=2000 -- "$work/overflows"
+  says 'signed integer overflow'
+fi
 if [[ -x /usr/bin/python3 ]]; then
   for script in threads subprocesses asyncio_loop processes; do same "Python: $script" /usr/bin/python3 $others/$script.py; done
 else
