@@ -103,6 +103,27 @@ static int upgrades_lock(void) {
   return give_up("cannot read");
 }
 
+static void* take_write_lock(void* lock) {
+  pthread_rwlock_wrlock(lock);
+  pthread_rwlock_unlock(lock);
+  return NULL;
+}
+
+/* The second read lock waits for the writer, which waits for the first. */
+static int reads_behind_writer(void) {
+  pthread_rwlock_t lock = PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
+  pthread_t thread;
+  if (can_read()) return 0;
+  pthread_rwlock_rdlock(&lock);
+  if (pthread_create(&thread, NULL, take_write_lock, &lock) != 0) return give_up("no thread");
+  sleep(1);
+  pthread_rwlock_rdlock(&lock);
+  pthread_rwlock_unlock(&lock);
+  pthread_rwlock_unlock(&lock);
+  pthread_join(thread, NULL);
+  return give_up("cannot read");
+}
+
 static int locks_file_twice(void) {
   if (can_read()) return 0;
   flock(open("state.lock", O_CREAT | O_RDWR, 0600), LOCK_EX);
@@ -125,6 +146,7 @@ static int beside_ticks(int (*client)(void)) {
 }
 
 static int upgrades_lock_beside_ticks(void) { return beside_ticks(upgrades_lock); }
+static int reads_behind_writer_beside_ticks(void) { return beside_ticks(reads_behind_writer); }
 static int locks_file_twice_beside_ticks(void) { return beside_ticks(locks_file_twice); }
 
 static sigjmp_buf g_after_dispatch;
@@ -190,6 +212,7 @@ const struct client faulty_clients[] = {
     CLIENT(upgrades_lock),
     CLIENT(locks_file_twice),
     CLIENT(upgrades_lock_beside_ticks),
+    CLIENT(reads_behind_writer_beside_ticks),
     CLIENT(locks_file_twice_beside_ticks),
     CLIENT(aborts_after_jump),
     CLIENT(overflows),

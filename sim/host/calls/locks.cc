@@ -58,6 +58,12 @@ int LockRobust(VirtualHost& host, pthread_mutex_t* mutex, LibcCall id, Deadline 
   }
 }
 
+// The C library does not know of parked writers. The stored traces of libraries ignore them too.
+bool PrefersWriters(VirtualHost& host, const pthread_rwlock_t& lock) {
+  return lock.__data.__flags == PTHREAD_RWLOCK_PREFER_WRITER_NONRECURSIVE_NP &&
+         host.code() == ClientCode::kFuzzTarget;
+}
+
 bool ForgetReadLock(ClientThread& task, const pthread_rwlock_t* lock) {
   const auto last = std::find(task.read_locks.rbegin(), task.read_locks.rend(), lock);
   if (last == task.read_locks.rend()) return false;
@@ -121,6 +127,8 @@ int TryLock(VirtualHost& host, pthread_mutex_t* mutex) {
 }
 
 int TryReadLock(VirtualHost& host, pthread_rwlock_t* lock) {
+  const auto writes = [lock](const auto& task) { return task->WaitsToWrite(lock); };
+  if (PrefersWriters(host, *lock) && std::ranges::any_of(host.tasks().all(), writes)) return EBUSY;
   const HarnessScope harness;
   const int error = Real().pthread_rwlock_tryrdlock(lock);
   if (error == 0) host.tasks().current().read_locks.push_back(lock);
@@ -150,7 +158,11 @@ int Lock(HostCall& call, pthread_rwlock_t* lock, Deadline until) {
   const auto take = [&] {
     return reads ? TryReadLock(call.host, lock) : pthread_rwlock_trywrlock(lock);
   };
-  return TakeLock(call.host, lock, call.id, until, take, lock);
+  const int error =
+      TakeLock(call.host, lock, call.id, until, take, ReadWriteLockWait{lock, !reads});
+  // Readers may have waited behind a writer that gives up.
+  if (error == ETIMEDOUT && PrefersWriters(call.host, *lock)) waits.Unpark(lock, /*all=*/true);
+  return error;
 }
 
 // This uses no atomic instruction. It needs none, because only one task runs at a time, and it must

@@ -63,9 +63,13 @@ enum class EndedBy : uint8_t {
   kThread,         // only another thread, as with a lock
 };
 
+struct ReadWriteLockWait {
+  const pthread_rwlock_t* lock;
+  bool writes;
+};
 // The descriptors or the lock of a wait, where other tasks need to know them.
 using WaitSubject =
-    std::variant<std::monostate, std::span<pollfd>, const pthread_rwlock_t*, const FileLock*>;
+    std::variant<std::monostate, std::span<pollfd>, ReadWriteLockWait, const FileLock*>;
 
 // What a task waits for. Lives on the stack of the task.
 struct TaskWait {
@@ -116,6 +120,10 @@ struct ClientThread {
   template <typename Subject>
   [[nodiscard]] const Subject* AwaitedSubject() const {
     return waiting == nullptr ? nullptr : std::get_if<Subject>(&waiting->subject);
+  }
+  [[nodiscard]] bool WaitsToWrite(const pthread_rwlock_t* lock) const {
+    const auto* const wait = AwaitedSubject<ReadWriteLockWait>();
+    return wait != nullptr && wait->writes && wait->lock == lock;
   }
   std::map<int, VirtualFile*> polled_files;  // of descriptors that were closed during its poll
   std::vector<const pthread_rwlock_t*> read_locks;  // those that it holds

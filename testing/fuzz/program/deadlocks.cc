@@ -36,10 +36,12 @@ bool WaitsForOneOf(const Threads& stuck, const ClientThread& task, const Threads
   };
   if (task.joining != nullptr) return std::ranges::count(stuck, task.joining) > 0;
   if (task.locking != nullptr) return is_stuck_or_gone(task.locking->__data.__owner);
-  if (const auto* const lock = task.AwaitedSubject<const pthread_rwlock_t*>()) {
-    if (const pid_t writer = (*lock)->__data.__cur_writer) return is_stuck_or_gone(writer);
-    return std::ranges::any_of(stuck, [lock](const auto* each) {
-      return std::ranges::count(each->read_locks, *lock) > 0;
+  if (const auto* const wait = task.AwaitedSubject<ReadWriteLockWait>()) {
+    if (const pid_t writer = wait->lock->__data.__cur_writer) return is_stuck_or_gone(writer);
+    // Without an owner, a reader waits only if the lock prefers a waiting writer.
+    return std::ranges::any_of(stuck, [wait](const auto* each) {
+      return wait->writes ? std::ranges::count(each->read_locks, wait->lock) > 0
+                          : each->WaitsToWrite(wait->lock);
     });
   }
   // Any thread can release a file lock, so only the task's own locks count. An alarm is the usual

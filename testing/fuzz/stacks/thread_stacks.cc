@@ -60,7 +60,7 @@ std::string TitleOfTask(const ClientThread& task, Tasks& tasks) {
 int LikelihoodAsCause(const ClientThread& task, Tasks& tasks) {
   if (task.waiting == nullptr && &task == &tasks.current()) return 4;
   const bool locks = task.locking != nullptr ||
-                     task.AwaitedSubject<const pthread_rwlock_t*>() != nullptr ||
+                     task.AwaitedSubject<ReadWriteLockWait>() != nullptr ||
                      task.AwaitedSubject<const FileLock*>() != nullptr;
   return locks ? 3 : task.joining == nullptr ? 2 : 1;
 }

@@ -277,6 +277,18 @@ void ReadBesideWriter(pthread_rwlock_t lock) {
 void PreferReaders() { ReadBesideWriter(PTHREAD_RWLOCK_INITIALIZER); }
 void PreferWriters() { ReadBesideWriter(PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP); }
 
+void ReadBehindTimedWriter() {
+  pthread_rwlock_t lock = PTHREAD_RWLOCK_WRITER_NONRECURSIVE_INITIALIZER_NP;
+  pthread_rwlock_rdlock(&lock);
+  timespec until = {};
+  clock_gettime(CLOCK_REALTIME, &until);
+  until = {until.tv_sec + (until.tv_nsec >= 900'000'000 ? 1 : 0),
+           (until.tv_nsec + 100'000'000) % 1'000'000'000};
+  Waiter writer([&] { return pthread_rwlock_timedwrlock(&lock, &until); });
+  Print("read when the writer gives up", pthread_rwlock_rdlock(&lock));
+  writer.PrintResult("the timed writer");
+}
+
 void HandOverToWriter() {
   pthread_rwlock_t lock = PTHREAD_RWLOCK_INITIALIZER;
   bool has_written = false;
@@ -431,7 +443,8 @@ const Sections kSections = {{"CloseDuringPoll", &CloseDuringPoll, Needs::kHost},
                             {"ClockOfCondition", &ClockOfCondition, Needs::kHost},
                             {"RobustMutex", &RobustMutex, Needs::kWorld},
                             {"PreferReaders", &PreferReaders, Needs::kHost},
-                            {"PreferWriters", &PreferWriters, Needs::kWorld},
+                            {"PreferWriters", &PreferWriters, Needs::kIdleMachine},
+                            {"ReadBehindTimedWriter", &ReadBehindTimedWriter, Needs::kIdleMachine},
                             {"HandOverToWriter", &HandOverToWriter, Needs::kCase},
                             {"MaskWithoutWait", &MaskWithoutWait, Needs::kHost},
                             {"HandlersAfterMaskedWaits", &HandlersAfterMaskedWaits, Needs::kWorld},
