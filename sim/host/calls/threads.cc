@@ -26,12 +26,16 @@ constinit std::bitset<PTHREAD_KEYS_MAX> g_has_late_destructor;
 constinit bool g_is_initialised = false;
 [[gnu::constructor]] void NoteInitialisation() { g_is_initialised = true; }
 
+const size_t g_first_default_stack_size = DefaultStackSize();
+
 // The other attributes of a library's thread, such as its priority, are the C library's defaults.
 int CreateThread(VirtualHost& host, pthread_t* out, const pthread_attr_t* attributes,
                  void* (*start)(void*), void* argument) {
   // LeakSanitizer's own pthread_create spins until the thread runs, which needs the caller's turn.
   if (&__lsan_do_leak_check != nullptr && &__asan_handle_no_return == nullptr)
     host.NeedWorld("a thread with -fsanitize=leak instead of -fsanitize=address");
+  host.RequireExact(!host.must_be_exact() || DefaultStackSize() == g_first_default_stack_size,
+                    "a thread after pthread_setattr_default_np");
   size_t stack_size = 0;
   if (attributes != nullptr) {
     pthread_attr_getstacksize(attributes, &stack_size);

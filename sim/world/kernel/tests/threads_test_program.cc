@@ -434,6 +434,17 @@ void DestructorOfKey() {
   Print("a key's destructor runs before the join", is_destroyed);
 }
 
+void SmallDefaultStack() {
+  pthread_attr_t before;
+  pthread_attr_t small;
+  pthread_getattr_default_np(&before);
+  pthread_attr_init(&small);
+  pthread_attr_setstacksize(&small, 256 << 10);
+  Print("pthread_setattr_default_np", pthread_setattr_default_np(&small));
+  std::thread([] {}).join();
+  pthread_setattr_default_np(&before);
+}
+
 const Sections kSections = {{"CloseDuringPoll", &CloseDuringPoll, Needs::kHost},
                             {"CloseBeforeTimeout", &CloseBeforeTimeout, Needs::kHost},
                             {"CloseDuringOtherWaits", &CloseDuringOtherWaits, Needs::kHost},
@@ -454,7 +465,8 @@ const Sections kSections = {{"CloseDuringPoll", &CloseDuringPoll, Needs::kHost},
                             {"CompleteSleep", &CompleteSleep, Needs::kHost},
                             {"HandlerOfFault", &HandlerOfFault, Needs::kWorld},
                             {"SignalInformation", &SignalInformation, Needs::kWorld},
-                            {"DestructorOfKey", &DestructorOfKey, Needs::kHost}};
+                            {"DestructorOfKey", &DestructorOfKey, Needs::kHost},
+                            {"SmallDefaultStack", &SmallDefaultStack, Needs::kWorld}};
 
 }  // namespace
 
