@@ -5,6 +5,8 @@
 #include <poll.h>
 #include <pthread.h>
 #include <qb/qbloop.h>
+#include <setjmp.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -182,6 +184,17 @@ static int finalizes_twice(void) {
   return give_up("cannot read");
 }
 
+static sigjmp_buf g_after_fault;
+static void leave_fault(int number) { siglongjmp(g_after_fault, 1); }
+
+static int recovers_from_fault(void) {
+  const int* volatile unmapped = (const int*)sizeof(int);
+  void (*const before)(int) = signal(SIGSEGV, leave_fault);
+  if (sigsetjmp(g_after_fault, 1) == 0) first_of(unmapped);
+  signal(SIGSEGV, before);
+  return reads();
+}
+
 static int logs_like_sanitizers(void) {
   if (can_read()) return 0;
   fputs("rules.conf:4:17: runtime error: cannot read the key\n", stderr);
@@ -216,6 +229,7 @@ const struct client correct_clients[] = {
     CLIENT(recovers_robust_mutex),
     CLIENT(locks_recursively),
     CLIENT(finalizes_twice),
+    CLIENT(recovers_from_fault),
     CLIENT(logs_like_sanitizers),
     CLIENT(checks_allocations),
     {NULL, NULL},

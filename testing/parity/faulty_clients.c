@@ -187,6 +187,12 @@ static int overflows_without_stderr(void) {
   return overflows();
 }
 
+/* The sanitizer's write fails, because descriptor 2 is now a file that is open only for reading. */
+static int overflows_with_reused_stderr(void) {
+  close(STDERR_FILENO);
+  return open("/dev/null", O_RDONLY) >= 0 ? overflows() : 1;
+}
+
 static int uses_freed_memory(void) {
   if (can_read()) return 0;
   char* volatile name = malloc(8);
@@ -218,6 +224,7 @@ const struct client faulty_clients[] = {
     CLIENT(overflows),
     CLIENT(overflows_with_log_file),
     CLIENT(overflows_without_stderr),
+    CLIENT(overflows_with_reused_stderr),
     CLIENT(uses_freed_memory),
     CLIENT(trusts_malloc),
     {NULL, NULL},
