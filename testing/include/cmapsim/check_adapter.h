@@ -121,8 +121,18 @@ struct cmapsim_check_arguments {
   int iteration;
 };
 
+static inline void cmapsim_check_note_exit(void) { cmapsim_note(CMAPSIM_NOTE_FRAMEWORK, "x", 1); }
+
+/* A failed assertion calls _exit(1), which cmapsim_allow_exit(1) must not excuse. */
+static inline int cmapsim_check_has_hidden_failure(const struct cmapsim_result* result) {
+  size_t size;
+  cmapsim_noted(CMAPSIM_NOTE_FRAMEWORK, &size);
+  return result->passed && strcmp(result->ending, "exit 1") == 0 && size == 0;
+}
+
 static inline void cmapsim_check_body(void* context) {
   const struct cmapsim_check_arguments* const given = (struct cmapsim_check_arguments*)context;
+  if (getenv("CMAPSIM_NO_FORK") == NULL) atexit(cmapsim_check_note_exit);
   if (!cmapsim_check_call(given->test, given->iteration))
     cmapsim_fail("", 0, "An assertion failed.");
 }
@@ -138,6 +148,8 @@ static inline void cmapsim_check_run(const TTest* test, void (*body)(int iterati
       entry != NULL && entry->runner != getpid() && (result->signal || result->exit_status >= 0);
   const int is_expected = repeats && (entry->signal ? result->signal == entry->signal
                                                     : result->exit_status == entry->exit_status);
+  if (cmapsim_check_has_hidden_failure(result))
+    _ck_assert_failed(test->file, test->line, "Failed", "The test called _exit(1).");
   if (result->passed) return;
   /* Check keeps only the first message of a test, and limits its length. */
   if (is_expected) {

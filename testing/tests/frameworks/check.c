@@ -1,4 +1,4 @@
-/* Tests with Check: two pass, five fail. */
+/* Tests with Check: three pass, five fail. */
 #include <cmapsim/check.h>
 #include <corosync/cmap.h>
 
@@ -9,7 +9,16 @@ CMAPSIM_START_TEST(passes) {
 }
 END_TEST
 
-CMAPSIM_START_TEST(fails) { ck_assert_int_eq(1, 2); }
+CMAPSIM_START_TEST(fails) {
+  cmapsim_allow_exit(1);
+  ck_assert_int_eq(1, 2);
+}
+END_TEST
+
+CMAPSIM_START_TEST(may_exit) {
+  cmapsim_allow_exit(1);
+  exit(1);
+}
 END_TEST
 
 CMAPSIM_START_TEST(waits) {
@@ -52,6 +61,7 @@ int main(void) {
   tcase_add_test(tests, waits);
   tcase_add_test(tests, has_no_body);
   tcase_add_test(tests, passes);
+  tcase_add_test(tests, may_exit);
   tcase_add_test(tests, crashes);
   tcase_set_timeout(tests, 0);
   suite_add_tcase(suite, tests);
