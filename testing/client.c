@@ -196,6 +196,15 @@ static struct cmapsim_program g_program = {
     .is_death_test = gtest_is_death_test,
 };
 
+/* The constructors of shared libraries allocate before the host can watch that. Their blocks must
+ * not count as the leaks of a test (unit/leaks/leaked_memory.h).
+ * NOLINTNEXTLINE(bugprone-reserved-identifier): the sanitizers choose the name */
+__attribute__((visibility("default"))) void __sanitizer_malloc_hook(const volatile void* block,
+                                                                    size_t size) {
+  (void)size;
+  if (g_host == NULL && __lsan_ignore_object != NULL) __lsan_ignore_object((const void*)block);
+}
+
 /* cmapsim/rapidcheck.hpp defines it. */
 __attribute__((weak)) extern char cmapsim_has_properties;
 

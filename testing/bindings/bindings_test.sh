@@ -14,7 +14,7 @@ test_case 'the example in Python'
 expect 0 '4 passed' "${pytest[@]}" "$examples/python"
 
 test_case 'each way in which a test of pytest can end'
-expect 1 '8 failed, 7 passed, 1 skipped, 2 xfailed' "${pytest[@]}" -s testing/bindings/outcomes.py
+expect 1 '8 failed, 8 passed, 1 skipped, 2 xfailed' "${pytest[@]}" -s testing/bindings/outcomes.py
 ! grep 'PASSED.*::test_fails' <<<"$out" || fail 'a test has passed that must fail'
 for text in 'assert 100 == 8' 'get_uint32 handle=h1 key=app.limit' 'cmap_initialize' deadlock ZeroDivisionError \
   'never injected' 'on purpose' 'requested too late'; do

@@ -52,6 +52,11 @@ def test_may_leak_a_descriptor(cmapsim):
         cmapsim.allow_leaks("fds")
 
 
+class TestInstance:
+    def test_attribute_is_no_leak(self, cmapsim):
+        self.file = open(__file__)
+
+
 def test_garbage_is_no_leak(cmapsim):
     class Owner:
         def __del__(self):

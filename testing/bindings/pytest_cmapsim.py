@@ -274,6 +274,8 @@ def _run_in_world(item: pytest.Item) -> None:
             is_cut_short = True
             _send(*(("interrupt",) if isinstance(end, KeyboardInterrupt) else ("exit", end.msg, end.returncode)))
             session._setupstate.teardown_exact(None)
+        # pytest keeps the instance of a test's class, whose attributes may own resources.
+        getattr(getattr(getattr(item, "_obj", None), "__self__", None), "__dict__", {}).clear()
         gc.collect()  # an object in a cycle may own a connection, which is then no leak
     gc.unfreeze()
     if xml := item.config.stash.get(xml_key, None):  # two fixtures write to it directly

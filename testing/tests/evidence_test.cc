@@ -73,6 +73,8 @@ TEST(Exits, PassAUnitTestOnlyWithAnAllowedStatus) {
   EXPECT_THAT(message(0, [] {}), HasSubstr("exited instead of returning"));
   EXPECT_THAT(message(1, [] { cmapsim::OnCall(cmap_inc).Fail(CS_ERR_BUSY); }),
               HasSubstr("never injected"));
+  EXPECT_THAT(message(1, [] { cmapsim::Inject("service.process.kill"), _exit(1); }),
+              HasSubstr("never injected"));
 }
 
 // Runs a property whose body gets the number of its case. Returns the message of its failure, and
@@ -103,10 +105,15 @@ TEST(Properties, FailIfNoCaseReachesAFaultOfAllCases) {
               }),
               HasSubstr("requested the fault libcmap.call.error for call 2 of cmap_get_uint32,"));
   EXPECT_THAT(FailureOf([](int number) {
-                cmapsim::OnCall(cmap_get).Nth(number).Fail(CS_ERR_BUSY);
+                cmapsim::AllowExit(1);
+                for (int i = 0; i < number % 3; ++i) usleep(1);
+                cmapsim::Inject("host.signal, signal: SIGURG, call: usleep", 2);
+                cmapsim::Inject("host.signal, signal: SIGURG, call: poll");
                 ReadVersion();
+                if (number == 4) std::exit(1);
+                if (number == 5) _exit(1);
               }),
-              HasSubstr("libcmap.call.error for cmap_get,"));
+              HasSubstr("host.signal for occurrence 2 in usleep,"));
   EXPECT_THAT(FailureOf([](int /*number*/) { cmapsim::Inject("service.process.kill", 0); }),
               HasSubstr("service.process.kill"));
 }
@@ -115,6 +122,7 @@ TEST(Properties, PassIfOneCaseReachesTheFaultOrOmitsIt) {
   EXPECT_EQ(FailureOf([](int number) {
               cmapsim::OnCall(cmap_get_uint32).Fail(CS_ERR_BUSY);
               if (number == 7) ReadVersion();
+              cmapsim::OnCall(cmap_get).Nth(number).Fail(CS_ERR_BUSY);
               if (number != 9) cmapsim::Inject("host.pipe.errno, errno: EMFILE");
             }),
             "");
@@ -144,6 +152,15 @@ TEST(Properties, CountTheirAllowedExits) {
   EXPECT_EQ(failure, "");
   EXPECT_THAT(summary, HasSubstr("cases that ended with an allowed exit: 2\n"));
   EXPECT_THAT(summary, testing::Not(HasSubstr("in worlds")));
+}
+
+TEST(Properties, RunTheExitHandlersOfACase) {
+  EXPECT_THAT(FailureOf([](int number) {
+                cmapsim::AllowExit(0);
+                std::atexit([] { CMAPSIM_CHECK(false); });
+                if (number > 3) std::exit(0);
+              }),
+              HasSubstr("expected: false"));
 }
 
 TEST(Properties, FailIfAllCasesExit) {

@@ -3,7 +3,11 @@
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh
+gcc -shared -fPIC -o "$work/libearly.so" -x c - <<<'#include <stdlib.h>
+void* volatile early;
+__attribute__((constructor)) static void lose(void) { early = malloc(5), early = 0; }' || exit 1
 gcc -fsanitize=address -o "$work/tests" -Itesting/include testing/tests/leaked_memory.c \
+  -Wl,--no-as-needed "$work/libearly.so" \
   "$(find -L testing -name libcmapsim_test.a | head -n 1)" || exit 1
 
 for how in unit case; do

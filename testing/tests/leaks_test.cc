@@ -111,7 +111,7 @@ TEST(Leaks, TheReportNamesThePlaceAndTheKind) {
 
 TEST(Leaks, TheReportNamesEachPlaceOnce) {
   const std::string message = MessageOf([] {
-    for (volatile int i = 0; i < 3; i = i + 1) eventfd(0, 0);
+    for (int fd = 0; fd < 70 && fd >= 0;) fd = eventfd(0, 0);
   });
   EXPECT_THAT(message, HasSubstr("was opened at"));
   EXPECT_EQ(message.find("was opened at"), message.rfind("was opened at"));
@@ -135,12 +135,26 @@ TEST(Leaks, AConnectionCountsEvenWithoutItsDescriptor) {
               HasSubstr("leaked 1 connection"));
 }
 
+TEST(Leaks, AHandlerThatInterruptsLibcmapCounts) {
+  EXPECT_THAT(MessageOf([] {
+                const cmap_handle_t handle = Connect();
+                std::signal(SIGUSR1, [](int /*signal*/) { CMAPSIM_CHECK(eventfd(0, 0) >= 0); });
+                cmapsim::Inject("service.reply.delay, delay: 1s");
+                cmapsim::OnCall(cmap_inc).Signal(SIGUSR1);
+                cmap_inc(handle, "test.a");
+                cmap_finalize(handle);
+              }),
+              HasSubstr("(eventfd)"));
+}
+
 TEST(Leaks, ReplacingAnInheritedDescriptorIsNoLeak) {
   const int log = open("/dev/null", O_WRONLY);
   EXPECT_EQ(MessageOf([log] {
               const int other = open("/dev/zero", O_WRONLY);
               dup2(other, log);
               close(other);
+              close(log);
+              CMAPSIM_CHECK(fcntl(STDERR_FILENO, F_DUPFD, log) == log);
               close(STDIN_FILENO);
               CMAPSIM_CHECK(open("/dev/null", O_RDONLY) == STDIN_FILENO);
               CMAPSIM_CHECK(std::freopen("/dev/null", "w", stdout) != nullptr);

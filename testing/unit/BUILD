@@ -1,6 +1,7 @@
 # This directory gives users' unit tests a world, and the cases of their properties the virtual host
-# (engines/ and hosted/). leaks/ has the leak check. The adapters of frameworks are in ../include, and
-# the shares of the faults in a property are in generated_faults.cc. Users link testing/client.c.
+# (engines/ and hosted/). leaks/ has the leak check. The adapters of frameworks are in ../include,
+# and the shares of the faults in a property are in generated_faults.cc.
+# Users link testing/client.c.
 
 load("@rules_cc//cc:defs.bzl", "cc_library")
 load("//tools/bazel:component.bzl", "cc_binary")

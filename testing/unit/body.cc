@@ -90,7 +90,10 @@ void Body::Run(void (*body)(void* context), void* context) {
   // Registered last, this handler ends the process before the test program's own exit handlers run.
   on_exit(
       [](int status, void* /*unused*/) {
-        if (g_current != nullptr) g_current->Exit(status);
+        if (g_current == nullptr) return;
+        std::fflush(nullptr);  // as the client, because writing to a file needs a world
+        g_current->BeforeExit(status);
+        g_current->EndProcess(status);
       },
       nullptr);
   // Assertions of many C frameworks jump back to their runner. The process of a body has a copy of
@@ -143,11 +146,10 @@ bool Body::JumpLeavesBody(uintptr_t stack) const {
          stack < stack_end_;
 }
 
-void Body::Exit(int status) {
-  engine_.caller() = Caller::kHarness;
-  if (engine_.IsProcessOfBody() && reports_.allowed_exits()[static_cast<uint8_t>(status)])
-    ReportUnreached();
-  EndProcess(status);
+void Body::BeforeExit(int status) {
+  if (engine_.caller() != Caller::kClient || !engine_.IsProcessOfBody()) return;
+  const EngineScope harness;
+  if (reports_.allowed_exits()[static_cast<uint8_t>(status)]) ReportUnreached();
 }
 
 void Body::End(std::string_view ending) {
@@ -327,7 +329,9 @@ void Body::Inject(const char* function, Fault added, bool at_once) {
   const TestCall call;
   used_ = true;
   RefuseIfUninjectable(added);
-  if (engine_.Faults().size() >= kMostFaults)
+  const size_t index = engine_.Faults().size();
+  requested_nth_[index] = added.nth;
+  if (index >= kMostFaults)
     FailForMisuse(function, "too many faults; a test can have at most 4,095");
   if (at_once && !NeedsNoRequest(RowOf(added.kind))) {
     FailForMisuse(function, FaultName(added) +
@@ -356,7 +360,7 @@ bool Body::WithholdsFault(size_t index, const Fault& fault) {
 void Body::ReportUnreached() {
   if (allows_unreached_faults_) return;
   const UntimedCalls unnoticed;
-  const std::vector<Fault> faults = engine_.Faults();  // the plan's come first
+  std::vector<Fault> faults = engine_.Faults();  // the plan's come first
   const Plan& plan = plan_.plan;
   if (faults.empty() && plan.steps.empty()) return;
   const std::vector<size_t> never = NeverInjected(engine_.Trace(), faults.size());
@@ -364,6 +368,7 @@ void Body::ReportUnreached() {
   std::vector<Fault> injected;
   for (size_t i = plan.generated ? plan.faults.size() : 0; i < faults.size(); ++i) {
     if (faults[i].optional) continue;
+    if (requested_nth_.contains(i)) faults[i].nth = requested_nth_[i];
     const bool is_reached = !std::ranges::binary_search(never, i) || withheld_faults_.contains(i);
     (is_reached ? injected : unreached).push_back(faults[i]);
   }

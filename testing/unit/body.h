@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -38,6 +39,8 @@ class Body {
   Body& operator=(const Body&) = delete;
 
   void Run(void (*body)(void* context), void* context);
+  // The calling process is about to exit.
+  void BeforeExit(int status);
   [[noreturn]] void EndProcess(int status) const;
 
   // Null outside of a body.
@@ -84,7 +87,6 @@ class Body {
   void ReportUnreached();
   // Whether a longjmp(3) to this stack pointer is the client's, and leaves the body.
   [[nodiscard]] bool JumpLeavesBody(uintptr_t stack) const;
-  [[noreturn]] void Exit(int status);
   [[noreturn]] void End(std::string_view ending);
 
   TestEngine& engine_;
@@ -94,6 +96,7 @@ class Body {
   int32_t steps_ = 0;         // the steps that the body has added to those of the plan
   std::string answer_;        // of Get
   std::string trace_answer_;  // of TraceText
+  std::map<size_t, int64_t> requested_nth_;  // by the index of a fault; engines add earlier calls
   std::set<size_t> withheld_faults_;
   uintptr_t body_frame_ = 0;
   uintptr_t stack_end_ = 0;  // the test program's frames lie between these two

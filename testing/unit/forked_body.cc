@@ -21,7 +21,6 @@
 #include "testing/unit/engines/body_process.h"
 #include "testing/unit/engines/world_engine.h"
 #include "testing/unit/leaks/leaked_memory.h"
-#include "testing/unit/leaks/world_origins.h"
 #include "testing/unit/refusal.h"
 #include "testing/unit/sanitizers.h"
 
@@ -89,10 +88,7 @@ BodyEnd RunForked(Reports& reports, const BodyPlan& plan, const BodySetting& set
   const auto world = BeginWorld(plan.plan, setting, &stuck);
   PrepareCoverage();
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
-  const auto child = world->Fork([&errors] {
-    PrepareProcessOfBody(errors);
-    ListInheritedDescriptors();
-  });
+  const auto child = world->Fork([&errors] { PrepareProcessOfBody(errors); });
   if (!child) RefuseTests(child.error());
   if (*child == 0) {
     BeginCoverage();
@@ -129,7 +125,6 @@ BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, const BodySetting
   PrintGdbAdviceOnce();
   RemoveTestHostFromEnvironment();
   const auto world = BeginWorld(plan.plan, {setting.files, /*cpu_limit_ns=*/0}, nullptr);
-  ListInheritedDescriptors();
   if (auto joined = world->Join(); !joined) RefuseTests("CMAPSIM_NO_FORK: " + joined.error());
   Body(*MakeWorldEngine(/*is_forked=*/false), reports, plan, /*is_forked=*/false)
       .Run(body, context);

@@ -1,47 +1,38 @@
 #include "testing/unit/unreached_faults.h"
 
-#include <array>
-#include <set>
+#include <algorithm>
 
+#include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
 #include "sim/plan/plan.h"
+#include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
 inline namespace unit {
-namespace {
-
-// From the most specific description to the least.
-std::array<std::string, 3> DescriptionsOf(Fault fault) {
-  std::array<std::string, 3> all = {DescribeFault(fault)};
-  fault.nth = 1;
-  all[1] = DescribeFault(fault);
-  fault.key = {};
-  all[2] = DescribeFault(fault);
-  return all;
-}
-
-}  // namespace
 
 std::string DescribeFault(const Fault& fault) {
   const std::string nth = std::to_string(fault.nth);
-  if (!RowOf(fault.kind).OfLibcmap())
-    return FaultName(fault) + (fault.nth > 1 ? " for occurrence " + nth : "");
-  return FaultName(fault) + " for " + (fault.nth > 1 ? "call " + nth + " of " : "") +
-         FunctionOf(fault.function) + (fault.key[0] == '\0' ? "" : " with the key ") +
-         fault.key.data();
+  std::string text = FaultName(fault);
+  if (RowOf(fault.kind).OfLibcmap()) {
+    text += " for " + (fault.nth > 1 ? "call " + nth + " of " : "") + FunctionOf(fault.function);
+    if (fault.key[0] != '\0') text.append(" with the key ").append(fault.key.data());
+  } else if (fault.nth > 1) {
+    text += " for occurrence " + nth;
+  }
+  if (fault.kind == FaultKind::kHostSignal && fault.call != LibcCall::kCount)
+    text.append(" in ").append(LibcCallName(fault.call));
+  if (fault.process[0] != '\0') text.append(" in the program ").append(fault.process.data());
+  return text;
 }
 
 std::string NoteOnUnreachedFaults(const std::vector<Fault>& unreached,
                                   const std::vector<Fault>& injected) {
-  std::set<std::string> left_out;
-  for (const Fault& fault : injected) {
-    for (const std::string& text : DescriptionsOf(fault)) left_out.insert(text);
-  }
   std::string note;
   for (const Fault& fault : unreached) {
-    for (const std::string& text : DescriptionsOf(fault)) {
-      if (left_out.insert(text).second) note += text + '\0';
-    }
+    if (std::ranges::count(injected, fault) > 0) continue;
+    Plan fields;
+    fields.faults.push_back(fault);
+    note += DescribeFault(fault) + '\n' + FormatPlan(fields) + '\0';
   }
   return note;
 }

@@ -12,9 +12,8 @@ inline namespace unit {
 // "libcmap.call.error for call 2 of cmap_get with the key app.*"
 [[nodiscard]] std::string DescribeFault(const Fault& fault);
 
-// The text of CMAPSIM_NOTE_UNREACHED. A property may generate the arguments of its faults, so each
-// fault also gets a line without its key and its number. A line that fits an injected fault is
-// left out.
+// The text of CMAPSIM_NOTE_UNREACHED. Each entry has the description on its first line, and then
+// all fields of the fault. A fault that equals an injected one is left out.
 [[nodiscard]] std::string NoteOnUnreachedFaults(const std::vector<Fault>& unreached,
                                                 const std::vector<Fault>& injected);
 

@@ -104,7 +104,11 @@ int execlp(const char* file, const char* first, ...) noexcept {
   return result;
 }
 
-void exit(int status) noexcept { Exit(status, Real().exit); }
+// The case of a property has its own process, so it runs its exit handlers as in a world.
+void exit(int status) noexcept {
+  if (InClient() && g_host->must_be_exact()) Real().exit(status);
+  Exit(status, Real().exit);
+}
 void _exit(int status) { Exit(status, Real()._exit); }
 void quick_exit(int status) noexcept { Exit(status, Real().quick_exit); }
 

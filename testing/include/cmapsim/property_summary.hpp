@@ -59,14 +59,18 @@ class PropertySummary {
     const bool has_exited = !result.skipped && result.ending.compare(0, 5, "exit ") == 0;
     const std::vector<std::string> unreached = UnreachedFaults();
     // RapidCheck shrinks a failed case and runs it again, so a case like it must fail too.
-    if (!problem_.empty()) return (unreached_.empty() ? has_exited : Has(unreached, unreached_[0])) ? problem_ : "";
+    if (!problem_.empty()) {
+      const bool is_alike = unreached_.empty() ? has_exited : Has(unreached, unreached_[0]);
+      return is_alike ? problem_ : "";
+    }
 
     for (const std::string& name : NamesIn(result.trace)) ++cases_with_[name];
     if (!needs_worlds()) ++hosted_cases_;
     if (has_exited) ++exits_;
     if (cases_ == 0) unreached_ = unreached;
     const auto is_reached = [&](const std::string& fault) { return !Has(unreached, fault); };
-    unreached_.erase(std::remove_if(unreached_.begin(), unreached_.end(), is_reached), unreached_.end());
+    unreached_.erase(std::remove_if(unreached_.begin(), unreached_.end(), is_reached),
+                     unreached_.end());
     if (++cases_ < rc::detail::configuration().testParams.maxSuccess) return {};
     if (!has_failed_ && cases_ >= kFewestJudged) problem_ = WhatWasNotTested();
     problem_.empty() ? Print() : Fail();
@@ -92,7 +96,7 @@ class PropertySummary {
   std::string WhatWasNotTested() const {
     const std::string all = "All " + std::to_string(cases_) + " cases of the property ";
     if (!unreached_.empty()) {
-      return all + "requested the fault " + unreached_[0] +
+      return all + "requested the fault " + unreached_[0].substr(0, unreached_[0].find('\n')) +
              ", but it was never injected. If that is intended, call AllowUnreachedFaults().";
     }
     return exits_ == cases_ ? all + "exited, so none reached the end of the test body." : "";

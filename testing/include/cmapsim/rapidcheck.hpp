@@ -72,7 +72,8 @@ struct Fault {
   void Inject() const {
     if (signal != 0) CatchSignal(signal, signal_flags);
     // The test need not reach a generated fault.
-    const std::string text = fault.find("optional") == fault.npos ? fault + ", optional: true" : fault;
+    const std::string text =
+        fault + (fault.find("optional") == fault.npos ? ", optional: true" : "");
     if (after.count() == 0) return cmapsim::Inject(text, nth);
     After(after, [text] { InjectNow(text); });
   }

@@ -26,6 +26,11 @@ inline constexpr Nanos kCallTimeOfTests = 1;
 
 enum class Resource : uint8_t { kDescriptor, kThread };
 
+// For TestEngine::IsConnecting. Each engine's library has its own t_running_call.
+[[nodiscard]] inline bool IsLibraryConnecting() {
+  return t_running_call.function != nullptr && t_running_call.function->Connects();
+}
+
 class TestEngine {
  public:
   virtual ~TestEngine() = default;
@@ -34,6 +39,8 @@ class TestEngine {
   [[nodiscard]] virtual Caller& caller() = 0;
   // Whether the thread is in a call of libcmap whose allocations the caller does not own.
   [[nodiscard]] virtual bool IsAllocatingForLibcmap() = 0;
+  // Whether the thread is in a call of libcmap that opens a connection.
+  [[nodiscard]] virtual bool IsConnecting() = 0;
   // It has the handles of the body.
   [[nodiscard]] virtual const CallWrapper& calls() = 0;
   // While it is set, the plan's schedule does not switch away from the calling thread.

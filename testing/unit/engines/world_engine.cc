@@ -69,6 +69,7 @@ class WorldEngine final : public TestEngine {
 
   Caller& caller() override { return t_client; }
   bool IsAllocatingForLibcmap() override { return IsLibraryAllocatingForItself(); }
+  bool IsConnecting() override { return IsLibraryConnecting(); }
   const CallWrapper& calls() override { return TheCallWrapper(); }
   bool& keeps_turn() override { return t_ignores_schedule; }
   bool IsProcessOfBody() override { return IsMainProcessOfProgram(); }

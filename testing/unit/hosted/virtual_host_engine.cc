@@ -87,6 +87,7 @@ class VirtualHostEngine final : public HostEngine {
 
   Caller& caller() override { return t_client; }
   bool IsAllocatingForLibcmap() override { return IsLibraryAllocatingForItself(); }
+  bool IsConnecting() override { return IsLibraryConnecting(); }
   const CallWrapper& calls() override { return CallsOfCase(); }
   bool IsProcessOfBody() override { return true; }
   bool& keeps_turn() override { return host_.tasks().current().keeps_turn; }

@@ -145,9 +145,8 @@ void BeginOrigins(uintptr_t body_frame) {
 
 void RecordOrigin(Resource kind, int number, std::string_view call) {
   if (kind == Resource::kDescriptor) {
-    // The record of handles has libcmap's connections. Anything else that it leaves is its own.
-    if (number <= STDERR_FILENO || g_test_engine->IsAllocatingForLibcmap())
-      return ForgetOrigin(number);
+    // The record of handles has libcmap's connections. What a failed attempt leaves is libqb's.
+    if (number <= STDERR_FILENO || g_test_engine->IsConnecting()) return ForgetOrigin(number);
     g_highest_descriptor = std::max(g_highest_descriptor, number);
   }
   const EngineScope harness;

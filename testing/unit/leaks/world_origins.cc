@@ -105,9 +105,16 @@ constexpr CreatingCall kCreatingCalls[] = {
     {SYS_clone, "pthread_create"}};
 // clang-format on
 
-// Only low numbers are known. That is enough, because they only excuse a dup2 onto them.
-std::array<pollfd, 256> g_inherited;
+// A test may replace a descriptor that it has inherited, as when it reopens a log. That is no leak.
+std::array<pollfd, kFirstOwnFd> g_inherited;
 Memory g_code_of_c_library;
+
+// One poll(2) tests all numbers.
+void ListInheritedDescriptors() {
+  const UntimedCalls unnoticed;
+  for (int fd = 0; pollfd & each : g_inherited) each = {fd++, 0, POLLNVAL};
+  poll(g_inherited.data(), g_inherited.size(), 0);
+}
 
 bool IsInherited(int fd) {
   return fd < std::ssize(g_inherited) && g_inherited[static_cast<size_t>(fd)].revents != POLLNVAL;
@@ -143,11 +150,9 @@ void ForEachNewDescriptor(const ReturningCall& call, const auto& take) {
       return;
     case SYS_signalfd:
     case SYS_signalfd4:
-      if (result != first) take(result);
-      return;
     case SYS_dup2:
     case SYS_dup3:
-      if (result != first && !IsInherited(result)) take(result);
+      if (result != first) take(result);
       return;
     default:
       return take(result);
@@ -175,8 +180,9 @@ extern "C" [[gnu::used, gnu::visibility("hidden")]] void CmapsimOnReturningCall(
       g_sanitizer_calls != nullptr && !LiesIn(call.return_address, g_code_of_c_library);
   if (call.number != SYS_clone) {
     ForEachNewDescriptor(call, [&](int fd) {
-      InClient() && !is_of_sanitizer ? RecordOrigin(Resource::kDescriptor, fd, name)
-                                     : ForgetOrigin(fd);
+      InClient() && !is_of_sanitizer && !IsInherited(fd)
+          ? RecordOrigin(Resource::kDescriptor, fd, name)
+          : ForgetOrigin(fd);
     });
   } else if ((call.arguments[0] & CLONE_THREAD) != 0 && !is_of_sanitizer) {
     RecordThread(call, name);
@@ -184,12 +190,8 @@ extern "C" [[gnu::used, gnu::visibility("hidden")]] void CmapsimOnReturningCall(
   errno = error;
 }
 
-void ListInheritedDescriptors() {
-  for (int fd = 0; pollfd & each : g_inherited) each = {fd++, 0, POLLNVAL};
-  poll(g_inherited.data(), g_inherited.size(), 0);
-}
-
 void WatchCreatingSystemCalls() {
+  ListInheritedDescriptors();
   if (g_sanitizer_calls != nullptr) {
     const void* const code = Address(&gnu_get_libc_version);
     if (const auto file = LoadedFile::Containing(code)) g_code_of_c_library = file->SegmentAt(code);

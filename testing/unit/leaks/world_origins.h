@@ -5,8 +5,6 @@
 namespace cmapsim {
 inline namespace unit {
 
-// Call this just before the process joins its world.
-void ListInheritedDescriptors();
 // Call this in the world, after BeginOrigins.
 void WatchCreatingSystemCalls();
 
