@@ -109,19 +109,20 @@ done
 test_case 'Check'
 compile check -lcheck -lsubunit -lm -lrt -pthread || exit 1
 for forks in yes no; do
-  CK_FORK=$forks says 5 check "$(at check _nonnull):F:client:fails_later:0: Assertion" \
+  CK_FORK=$forks says 6 check "$(at check _nonnull):F:client:fails_later:0: Assertion" \
     "$(at check '(1, 2)'):F:client:fails:0: Assertion '1 == 2' failed" \
     "$(at check '(waits)'):F:client:waits:0: The test is blocked, and no event is scheduled that could wake it: deadlock poll" \
-    'fails failed.' '= deadlock poll' ":F:client:has_no_body:0: cmapsim_set can be called only inside" \
+    'fails_later failed.' '= deadlock poll' ":F:client:has_no_body:0: cmapsim_set can be called only inside" \
     'killed by a signal: crash SIGSEGV' 'in crashes_cmapsim_test'
 done
 
 test_case 'cmocka'
-compile cmocka -lcmocka || exit 1
-says 7 cmocka "$(at cmocka _non_null): error: Failure!" \
+compile cmocka -D_GNU_SOURCE -Wl,--wrap=signal -lcmocka || exit 1
+says 8 cmocka "$(at cmocka _non_null): error: Failure!" \
   "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
   'cmapsim_unit_test with cmocka' '[  FAILED  ] has_no_body' '[       OK ] uses_its_connection' \
-  '[  FAILED  ] leaks_its_connection' 'in crashes' '[  ERROR   ] follows_a_deadlock'
+  '[  FAILED  ] leaks_its_connection' 'in crashes' '[  ERROR   ] follows_a_deadlock' \
+  '[  FAILED  ] hides_the_xml'
 
 test_case 'the XML is well-formed whatever bytes a test prints, and wherever they are cut'
 has_valid_xml() {

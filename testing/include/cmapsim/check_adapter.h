@@ -9,6 +9,7 @@
 
 #include <check.h>
 #include <cmapsim/test.h>
+#include <cmapsim/unwrapped.h>
 #include <pthread.h>
 #include <setjmp.h>
 #include <signal.h>
@@ -34,6 +35,7 @@ struct cmapsim_check_state {
   struct cmapsim_check_entry* last;
   const struct cmapsim_check_entry* running;
   int needs_teardown;
+  pid_t body; /* the process of a simulated test, unlike its children */
 };
 extern struct cmapsim_check_state cmapsim_check;
 __attribute__((weak)) struct cmapsim_check_state cmapsim_check; /* one for all source files */
@@ -119,20 +121,38 @@ static inline void cmapsim_check_expect_test(void) {
 struct cmapsim_check_arguments {
   void (*test)(int iteration);
   int iteration;
+  int expects_exit;
 };
 
-static inline void cmapsim_check_note_exit(void) { cmapsim_note(CMAPSIM_NOTE_FRAMEWORK, "x", 1); }
+/* Whether Check has forked a process for the running test, and will judge how that ends. */
+static inline int cmapsim_check_judges_exit(void) {
+  return cmapsim_check.running != NULL &&
+         cmapsim_check.running->runner != CMAPSIM_UNWRAPPED(getpid)();
+}
 
-/* A failed assertion calls _exit(1), which cmapsim_allow_exit(1) must not excuse. */
-static inline int cmapsim_check_has_hidden_failure(const struct cmapsim_result* result) {
-  size_t size;
-  cmapsim_noted(CMAPSIM_NOTE_FRAMEWORK, &size);
-  return result->passed && strcmp(result->ending, "exit 1") == 0 && size == 0;
+static inline void cmapsim_check_note_exit(void) {
+  if (CMAPSIM_UNWRAPPED(getpid)() == cmapsim_check.body)
+    cmapsim_note(CMAPSIM_NOTE_FRAMEWORK, "x", 1);
+}
+
+/* Ends this process as the test's process has ended, if that was an allowed exit. */
+static inline void cmapsim_check_repeat_allowed_exit(const TTest* test, const char* ending) {
+  int status;
+  size_t has_run_handlers;
+  if (sscanf(ending, "exit %d", &status) != 1) return;
+  if (cmapsim_check_judges_exit() && status == cmapsim_check.running->exit_status)
+    CMAPSIM_UNWRAPPED(exit)(status);
+  /* A failed assertion calls _exit(1), which cmapsim_allow_exit(1) must not excuse. */
+  cmapsim_noted(CMAPSIM_NOTE_FRAMEWORK, &has_run_handlers);
+  if (status == 1 && !has_run_handlers)
+    _ck_assert_failed(test->file, test->line, "Failed", "The test called _exit(1).");
 }
 
 static inline void cmapsim_check_body(void* context) {
   const struct cmapsim_check_arguments* const given = (struct cmapsim_check_arguments*)context;
-  if (getenv("CMAPSIM_NO_FORK") == NULL) atexit(cmapsim_check_note_exit);
+  cmapsim_check.body = CMAPSIM_UNWRAPPED(getpid)();
+  if (CMAPSIM_UNWRAPPED(getenv)("CMAPSIM_NO_FORK") == NULL) atexit(cmapsim_check_note_exit);
+  if (given->expects_exit) cmapsim_allow_exit(cmapsim_check.running->exit_status);
   if (!cmapsim_check_call(given->test, given->iteration))
     cmapsim_fail("", 0, "An assertion failed.");
 }
@@ -140,17 +160,17 @@ static inline void cmapsim_check_body(void* context) {
 static inline void cmapsim_check_run(const TTest* test, void (*body)(int iteration),
                                      int iteration) {
   const char* const name = test->name;
-  struct cmapsim_check_arguments call = {body, iteration};
-  const struct cmapsim_result* const result = cmapsim_run(name, cmapsim_check_body, &call);
   const struct cmapsim_check_entry* const entry = cmapsim_check.running;
+  struct cmapsim_check_arguments call = {body, iteration,
+                                         cmapsim_check_judges_exit() && !entry->signal};
+  const struct cmapsim_result* const result = cmapsim_run(name, cmapsim_check_body, &call);
   /* If Check has forked, this process ends as the test's process did, and Check judges that. */
-  const int repeats =
-      entry != NULL && entry->runner != getpid() && (result->signal || result->exit_status >= 0);
-  const int is_expected = repeats && (entry->signal ? result->signal == entry->signal
-                                                    : result->exit_status == entry->exit_status);
-  if (cmapsim_check_has_hidden_failure(result))
-    _ck_assert_failed(test->file, test->line, "Failed", "The test called _exit(1).");
-  if (result->passed) return;
+  const int repeats = cmapsim_check_judges_exit() && (result->signal || result->exit_status >= 0);
+  const int is_expected = repeats && entry->signal && result->signal == entry->signal;
+  if (result->passed) {
+    cmapsim_check_repeat_allowed_exit(test, result->ending);
+    return;
+  }
   /* Check keeps only the first message of a test, and limits its length. */
   if (is_expected) {
     fputs(result->errors, stderr);
@@ -161,10 +181,10 @@ static inline void cmapsim_check_run(const TTest* test, void (*body)(int iterati
     fprintf(stderr, "%s failed.\n%s\n", name, result->message);
   }
   if (repeats && result->signal) {
-    signal(result->signal, SIG_DFL);
-    raise(result->signal);
+    CMAPSIM_UNWRAPPED(signal)(result->signal, SIG_DFL);
+    CMAPSIM_UNWRAPPED(raise)(result->signal);
   } else if (repeats) {
-    (is_expected ? exit : _exit)(result->exit_status);
+    _exit(result->exit_status);
   }
   _ck_assert_failed(test->file, test->line, "Failed", "%.2000s", result->summary);
 }
@@ -173,7 +193,7 @@ static inline void cmapsim_check_run(const TTest* test, void (*body)(int iterati
 
 static inline struct cmapsim_check_entry* cmapsim_check_add(const TCase* tcase, size_t extra) {
   struct cmapsim_check_entry* const entry =
-      (struct cmapsim_check_entry*)calloc(1, sizeof *entry + extra);
+      (struct cmapsim_check_entry*)CMAPSIM_UNWRAPPED(calloc)(1, sizeof *entry + extra);
   if (entry == NULL) abort();
   entry->earlier = cmapsim_check.last;
   entry->tcase = tcase;
@@ -206,7 +226,7 @@ static inline void cmapsim_check_add_test(TCase* tcase, const TTest* test, int s
   entry->stand_in.fn = cmapsim_check_start;
   entry->signal = signal_number;
   entry->exit_status = exit_status & 0xff;
-  entry->runner = getpid();
+  entry->runner = CMAPSIM_UNWRAPPED(getpid)();
   _tcase_add_test(tcase, &entry->stand_in, signal_number, exit_status, start, end);
 }
 

@@ -3,13 +3,12 @@
  * Only cmocka's runner can check mock values and allocated blocks, and only its output has the
  * message of a failed assertion. The test's process therefore starts a second runner for this one
  * test, and reads that runner's XML.
- *
- * With UNIT_TESTING, cmocka.h redefines calloc and free, so this file uses the built-in functions.
  */
 #ifndef CMAPSIM_CMOCKA_ADAPTER_H
 #define CMAPSIM_CMOCKA_ADAPTER_H
 
 #include <cmapsim/test.h>
+#include <cmapsim/unwrapped.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -89,7 +88,8 @@ static inline void cmapsim_cmocka_enter(char phase) {
   cmapsim_cmocka.phase = phase;
   cmapsim_cmocka_note(phase);
   if (phase == CMAPSIM_CMOCKA_TEARDOWN && !cmapsim_cmocka.has_test_returned) return;
-  for (i = 0; i < sizeof crashes / sizeof *crashes; ++i) signal(crashes[i], SIG_DFL);
+  for (i = 0; i < sizeof crashes / sizeof *crashes; ++i)
+    CMAPSIM_UNWRAPPED(signal)(crashes[i], SIG_DFL);
 }
 
 static inline int cmapsim_cmocka_call_setup(void** state) {
@@ -140,11 +140,13 @@ static inline char* cmapsim_cmocka_read_message(void) {
   return failure + sizeof start - 1;
 }
 
-static inline void cmapsim_cmocka_send_result(void) {
+static inline void cmapsim_cmocka_send_result(int has_failed) {
   const char* const output = cmapsim_cmocka.output;
   const char* const message = cmapsim_cmocka_read_message();
   const int is_error = strstr(output, " failures=\"0\" errors=\"1\"") != NULL;
-  if (message != NULL) cmapsim_report(CMAPSIM_FATAL, "", 0, message);
+  /* There is no XML if the test has selected another output format. */
+  if (message != NULL || (has_failed && strstr(output, "<testcase") == NULL))
+    cmapsim_report(CMAPSIM_FATAL, "", 0, message != NULL ? message : "Unknown error");
   if (strncmp(output, "[  ERROR   ]", 12) == 0) cmapsim_cmocka_note(CMAPSIM_CMOCKA_BLOCKS_REMAIN);
   cmapsim_cmocka_note(is_error ? cmapsim_cmocka.phase : (char)CMAPSIM_CMOCKA_TEST);
 }
@@ -162,7 +164,7 @@ static inline void cmapsim_cmocka_at_exit(void) {
                                   NULL};
   char *message, *own;
   if (stdout == cmapsim_cmocka.output_stream) {
-    cmapsim_cmocka_send_result();
+    cmapsim_cmocka_send_result(1);
     cmapsim_end();
   }
   if (cmapsim_cmocka.output[0] != '\0') return; /* the test is over */
@@ -182,20 +184,21 @@ static inline void cmapsim_cmocka_body(void* context) {
       given->name, cmapsim_cmocka_call_test, given->setup_func ? cmapsim_cmocka_call_setup : NULL,
       given->teardown_func ? cmapsim_cmocka_call_teardown : NULL,
       cmapsim_cmocka.state != NULL ? cmapsim_cmocka.state : given->initial_state};
-  char* const xml_file = getenv("CMOCKA_XML_FILE");
+  char* const xml_file = CMAPSIM_UNWRAPPED(getenv)("CMOCKA_XML_FILE");
   cmapsim_cmocka.test = given;
   /* These are allocated first, because the test may make allocations fail. */
-  cmapsim_cmocka.output = (char*)__builtin_calloc(kOutputSize + 1, 1);
-  cmapsim_cmocka.output_stream = fmemopen(cmapsim_cmocka.output, kOutputSize, "w");
+  cmapsim_cmocka.output = (char*)CMAPSIM_UNWRAPPED(calloc)(kOutputSize + 1, 1);
+  cmapsim_cmocka.output_stream =
+      CMAPSIM_UNWRAPPED(fmemopen)(cmapsim_cmocka.output, kOutputSize, "w");
   if (cmapsim_cmocka.output_stream == NULL) cmapsim_fail("", 0, "out of memory");
-  setvbuf(cmapsim_cmocka.output_stream, NULL, _IONBF, 0);
+  CMAPSIM_UNWRAPPED(setvbuf)(cmapsim_cmocka.output_stream, NULL, _IONBF, 0);
   /* cmocka 2 has kept this pointer. Without a valid name, the XML goes to stderr. */
   if (xml_file != NULL) *xml_file = '\0';
-  unsetenv("CMOCKA_MESSAGE_OUTPUT");
+  CMAPSIM_UNWRAPPED(unsetenv)("CMOCKA_MESSAGE_OUTPUT");
   cmocka_set_message_output(CM_OUTPUT_XML);
   atexit(cmapsim_cmocka_at_exit);
-  _cmocka_run_group_tests("cmapsim", &test, 1, NULL, cmapsim_cmocka_capture);
-  cmapsim_cmocka_send_result();
+  cmapsim_cmocka_send_result(
+      _cmocka_run_group_tests("cmapsim", &test, 1, NULL, cmapsim_cmocka_capture) != 0);
 }
 
 /* With CMAPSIM_NO_FORK, the program's own runner checks the mock values and the blocks. A failed
@@ -203,7 +206,7 @@ static inline void cmapsim_cmocka_body(void* context) {
 static inline void cmapsim_cmocka_body_without_fork(void* context) {
   const struct CMUnitTest* const test = (const struct CMUnitTest*)context;
   void* state = cmapsim_cmocka.state != NULL ? cmapsim_cmocka.state : test->initial_state;
-  setenv("CMOCKA_TEST_ABORT", "1", 1);
+  CMAPSIM_UNWRAPPED(setenv)("CMOCKA_TEST_ABORT", "1", 1);
   if (test->setup_func != NULL) assert_int_equal(test->setup_func(&state), 0);
   test->test_func(&state);
   if (test->teardown_func != NULL) assert_int_equal(test->teardown_func(&state), 0);
@@ -234,10 +237,11 @@ static inline const char* cmapsim_cmocka_before(const char* text, const char* su
 }
 
 static inline void cmapsim_cmocka_run(const struct CMUnitTest* test) {
-  const struct cmapsim_result* const result = cmapsim_run(
-      test->name,
-      getenv("CMAPSIM_NO_FORK") ? cmapsim_cmocka_body_without_fork : cmapsim_cmocka_body,
-      (void*)(uintptr_t)test);
+  const struct cmapsim_result* const result =
+      cmapsim_run(test->name,
+                  CMAPSIM_UNWRAPPED(getenv)("CMAPSIM_NO_FORK") ? cmapsim_cmocka_body_without_fork
+                                                               : cmapsim_cmocka_body,
+                  (void*)(uintptr_t)test);
   size_t size;
   const char* const events = cmapsim_noted(CMAPSIM_NOTE_FRAMEWORK, &size);
   cmapsim_cmocka.result = result;
@@ -321,10 +325,13 @@ static inline int cmapsim_cmocka_run_group(const char* file, int line, const cha
                                            CMFixtureFunction setup, CMFixtureFunction teardown) {
   const struct cmapsim_cmocka_group outer = cmapsim_cmocka; /* a test may run a group */
   struct CMUnitTest* const copies =
-      (struct CMUnitTest*)__builtin_calloc(2 * count + 1, sizeof *tests);
+      (struct CMUnitTest*)CMAPSIM_UNWRAPPED(calloc)(2 * count + 1, sizeof *tests);
+  const char* const xml_file = CMAPSIM_UNWRAPPED(getenv)("CMOCKA_XML_FILE");
   int failed;
   size_t i;
   if (copies == NULL) return -1;
+  /* Each test's process empties this value, which after putenv may be a constant. */
+  if (xml_file != NULL) CMAPSIM_UNWRAPPED(setenv)("CMOCKA_XML_FILE", xml_file, 1);
   cmapsim_cmocka.file = file;
   cmapsim_cmocka.line = line;
   cmapsim_cmocka.setup = setup;
@@ -345,7 +352,7 @@ static inline int cmapsim_cmocka_run_group(const char* file, int line, const cha
   }
   failed = _cmocka_run_group_tests(name, copies, count, setup ? cmapsim_cmocka_group_setup : NULL,
                                    teardown ? cmapsim_cmocka_group_teardown : NULL);
-  __builtin_free(copies);
+  CMAPSIM_UNWRAPPED(free)(copies);
   cmapsim_cmocka = outer;
   return failed;
 }

@@ -1,6 +1,7 @@
-/* Tests with Check: three pass, five fail. */
+/* Tests with Check: three pass, six fail. */
 #include <cmapsim/check.h>
 #include <corosync/cmap.h>
+#include <sys/wait.h>
 
 CMAPSIM_START_TEST(passes) {
   cmap_handle_t handle;
@@ -11,6 +12,8 @@ END_TEST
 
 CMAPSIM_START_TEST(fails) {
   cmapsim_allow_exit(1);
+  if (fork() == 0) exit(0);
+  wait(NULL);
   ck_assert_int_eq(1, 2);
 }
 END_TEST
@@ -18,6 +21,12 @@ END_TEST
 CMAPSIM_START_TEST(may_exit) {
   cmapsim_allow_exit(1);
   exit(1);
+}
+END_TEST
+
+CMAPSIM_START_TEST(exits_before_its_fault) {
+  cmapsim_inject("service.process.kill", 1);
+  exit(0);
 }
 END_TEST
 
@@ -62,6 +71,7 @@ int main(void) {
   tcase_add_test(tests, has_no_body);
   tcase_add_test(tests, passes);
   tcase_add_test(tests, may_exit);
+  tcase_add_test(tests, exits_before_its_fault);
   tcase_add_test(tests, crashes);
   tcase_set_timeout(tests, 0);
   suite_add_tcase(suite, tests);

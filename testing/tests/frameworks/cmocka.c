@@ -1,4 +1,4 @@
-/* Tests with cmocka: two pass, one is skipped, seven fail. */
+/* Tests with cmocka: two pass, one is skipped, eight fail. */
 #include <cmapsim/cmocka.h>
 #include <corosync/cmap.h>
 
@@ -56,11 +56,21 @@ static void has_no_body(void** state) {
   cmapsim_set("test.a", "uint8:1");
 }
 
+static void hides_the_xml(void** state) {
+  (void)state;
+  setenv("CMOCKA_MESSAGE_OUTPUT", "TAP", 1);
+  fail();
+}
+
+/* The test is linked with --wrap=signal, and the adapter must not call this mock. */
+void __wrap_signal(void) { abort(); }
+
 int main(void) {
+  putenv("CMOCKA_XML_FILE=a constant");
   const struct CMUnitTest tests[] = {
       cmapsim_unit_test(fails), cmapsim_unit_test(fails_later), cmapsim_unit_test(skips),
       cmapsim_unit_test(waits), cmocka_unit_test(has_no_body),  cmapsim_unit_test(passes),
-      cmapsim_unit_test(crashes),
+      cmapsim_unit_test(crashes), cmapsim_unit_test(hides_the_xml),
       cmapsim_unit_test_setup_teardown(uses_its_connection, connect_client, disconnect_client),
       cmapsim_unit_test_setup(leaks_its_connection, connect_client),
       cmapsim_unit_test_setup(follows_a_deadlock, wait_in_setup),
