@@ -148,7 +148,7 @@ TEST(Leaks, AHandlerThatInterruptsLibcmapCounts) {
 }
 
 TEST(Leaks, ReplacingAnInheritedDescriptorIsNoLeak) {
-  const int log = open("/dev/null", O_WRONLY);
+  const int log = fcntl(STDERR_FILENO, F_DUPFD, 300);
   EXPECT_EQ(MessageOf([log] {
               const int other = open("/dev/zero", O_WRONLY);
               dup2(other, log);

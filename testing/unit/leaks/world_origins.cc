@@ -6,6 +6,7 @@
 #include <sched.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -106,14 +107,16 @@ constexpr CreatingCall kCreatingCalls[] = {
 // clang-format on
 
 // A test may replace a descriptor that it has inherited, as when it reopens a log. That is no leak.
-std::array<pollfd, kFirstOwnFd> g_inherited;
+// Numbers beyond the usual limit on descriptors are taken for new ones.
+std::array<pollfd, 1024> g_inherited;
 Memory g_code_of_c_library;
 
 // One poll(2) tests all numbers.
 void ListInheritedDescriptors() {
   const UntimedCalls unnoticed;
   for (int fd = 0; pollfd & each : g_inherited) each = {fd++, 0, POLLNVAL};
-  poll(g_inherited.data(), g_inherited.size(), 0);
+  poll(g_inherited.data(),
+       std::min<nfds_t>(g_inherited.size(), static_cast<nfds_t>(getdtablesize())), 0);
 }
 
 bool IsInherited(int fd) {
