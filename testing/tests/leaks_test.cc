@@ -1,4 +1,4 @@
-// Tests that the leak check finds what the test's code has leaked and nothing else, on both engines.
+// Tests that the leak check finds the test's own leaks and nothing else, on both engines.
 #include <corosync/cmap.h>
 #include <dirent.h>
 #include <dlfcn.h>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests that users' code can neither exhaust the machine's memory, compute forever nor, in a property,
-# change files.
+# Tests that users' code can neither exhaust the machine's memory, compute forever nor, in a
+# property, change files.
 set -uo pipefail
 # shellcheck source=tools/tests/run_testing.sh
 source tools/tests/run_testing.sh

@@ -99,7 +99,8 @@ const struct cmapsim_result* cmapsim_run_case_in_world(const char* name,
                                                        void (*body)(void* context), void* context);
 /* Like cmapsim_run_case_in_world, with a CPU limit of at most 2 s. It is used to shrink a hang. */
 const struct cmapsim_result* cmapsim_run_case_after_hang(const char* name,
-                                                         void (*body)(void* context), void* context);
+                                                         void (*body)(void* context),
+                                                         void* context);
 
 /* For test framework adapters. The functions below work only inside a test body. If one is called
  * elsewhere, it calls this handler, which must fail the current test and not return. Without a

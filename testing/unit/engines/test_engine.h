@@ -71,7 +71,7 @@ class TestEngine {
   // Calls the function as client code, in a new thread. Returns false if that cannot be started.
   [[nodiscard]] virtual bool CallLater(Nanos delay_ns, void (*function)(void*), void* context) = 0;
 
-  // From now on, the engine passes each new descriptor and thread to RecordOrigin (leaks/origins.h).
+  // From now on, each new descriptor and thread is passed to RecordOrigin (leaks/origins.h).
   // The virtual host is in another library, so it needs that function as an argument.
   using OriginRecorder = void (*)(Resource kind, int number, std::string_view call);
   virtual void WatchCreations(OriginRecorder record) = 0;
