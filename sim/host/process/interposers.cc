@@ -40,7 +40,7 @@ constexpr std::string_view kOfProgram =
 constexpr std::string_view kOfFuzzer = "__cxa_atexit on_exit ";
 constexpr std::string_view kOfDriver = "fileno fileno_unlocked ";
 constexpr std::string_view kOfJumps = "longjmp _longjmp siglongjmp __longjmp_chk ";
-constexpr std::string_view kOfTests = "dlsym syslog __syslog_chk __vsyslog_chk ";
+constexpr std::string_view kOfTests = "_exit dlsym syslog __syslog_chk __vsyslog_chk ";
 constexpr std::string_view kOfShim =
     "qb_loop_create qb_ipcs_create qb_ipcs_response_send qb_ipcs_event_send qb_ipcs_event_sendv "
     "qb_rb_chunk_commit sem_post setsockopt memset mkdtemp ";
