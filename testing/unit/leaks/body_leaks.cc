@@ -66,7 +66,7 @@ std::string CreatorOfFile(const std::string& path) {
 }
 
 // The cases of a property that is being shrunk all have the same leak, so the result is kept.
-const std::string& PlaceOfFrames(const std::vector<std::string>& frames) {
+std::string PlaceOfFrames(const std::vector<std::string>& frames) {
   static auto* const places =
       new std::map<std::vector<std::string>, std::string>{{{}, ""}, {{""}, ""}};
   const auto [at, is_new] = places->try_emplace(frames);
@@ -233,7 +233,7 @@ std::string SentencesOnOrigins(std::string_view notes) {
   for (const std::string_view line : SplitAt(notes, '\n')) {
     if (!line.starts_with(kOriginNote)) continue;
     const auto fields = SplitAt(line.substr(kOriginNote.size()), '\t');
-    const std::string& place = PlaceOfFrames({fields.begin() + 1, fields.end()});
+    const std::string place = PlaceOfFrames({fields.begin() + 1, fields.end()});
     if (!place.empty()) text += "\n" + std::string(fields[0]) + " at " + place + ".";
   }
   return text;
