@@ -28,6 +28,10 @@ for level in -O0 -O2; do
   says 1 crash_in_header 'in first_of at crash_in_header.h:1 ' "in crashes at $(at crash_in_header 'first_of(')"
 done
 
+test_case 'the leak check needs no room on the stack of a thread'
+clang -g -fsanitize=address -Itesting/include testing/tests/frameworks/small_stack.c "$library" -o "$work/small_stack" || exit 1
+says 1 small_stack 'leaked 1 file descriptor' 'small_stack.c:10'
+
 test_case 'GoogleTest'
 g++ -std=c++14 -Itesting/include testing/tests/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1
 XML_OUTPUT_FILE='' says 0 gtest '[  PASSED  ] 1 test'

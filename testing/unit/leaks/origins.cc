@@ -36,6 +36,7 @@ constexpr size_t kMostOrigins = 1 << 16;
 struct Origins {
   std::array<Origin, kMostOrigins> descriptors;
   std::array<Origin, kMostOrigins> threads;
+  std::array<char, 256 << 10> spare_stack;
 };
 // Mapped, because LeakSanitizer would scan all of a global variable.
 Origins* g_origins = nullptr;
@@ -142,6 +143,8 @@ void BeginOrigins(uintptr_t body_frame) {
     RefuseTests(SystemError("cannot allocate memory for the leak check").value());
   g_origins = static_cast<Origins*>(memory);
 }
+
+void* EndOfSpareStack() { return g_origins->spare_stack.end(); }
 
 void RecordOrigin(Resource kind, int number, std::string_view call) {
   if (kind == Resource::kDescriptor) {

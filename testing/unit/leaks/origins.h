@@ -22,6 +22,8 @@ inline namespace unit {
 
 // `body_frame` is the frame address of the function that calls the body. Stacks end there.
 void BeginOrigins(uintptr_t body_frame);
+// The upper end of a stack on which RecordOrigin can run. LeakSanitizer does not scan it.
+[[nodiscard]] void* EndOfSpareStack();
 // These two allocate nothing, because malloc itself opens files. `call` must be a constant.
 void RecordOrigin(Resource kind, int number, std::string_view call);
 // For a descriptor that cannot be a leak, and that may have the number of an earlier one.

@@ -19,8 +19,14 @@
 #include "sim/world/kernel/shared/memory.h"
 #include "testing/unit/leaks/origins.h"
 
+// EndOfSpareStack(), or null while a call uses that stack.
+extern "C" {
+[[gnu::used, gnu::visibility("hidden")]] void* cmapsim_free_stack = nullptr;
+}
+
 // AdoptedProcess::after_call. It saves the registers that a system call preserves as a
-// ReturningCall, and looks to an unwinder like a function that the system call has called.
+// ReturningCall, and looks to an unwinder like a function that the system call has called. It
+// switches to the spare stack, because that of the thread may be too small for the unwinder.
 asm(R"(
 .pushsection .text
 .hidden CmapsimAfterCall
@@ -44,14 +50,21 @@ CmapsimAfterCall:
   .cfi_rel_offset %rbp, 0
   mov %rsp, %rbp
   .cfi_def_cfa_register %rbp
-  sub $512, %rsp
+  xor %eax, %eax
+  xchg %rax, cmapsim_free_stack(%rip)
+  test %rax, %rax
+  cmovnz %rax, %rsp
+  sub $520, %rsp
   and $-16, %rsp
+  mov %rax, 512(%rsp)
   fxsave (%rsp)
   lea 8(%rbp), %rdi
   call CmapsimOnReturningCall
   fxrstor (%rsp)
+  mov 512(%rsp), %rax
   mov %rbp, %rsp
   .cfi_def_cfa_register %rsp
+  add %rax, cmapsim_free_stack(%rip)
   .irp name, rbp, rdi, rsi, rdx, r10, r8, r9, rax, r11
   pop %\name
   .cfi_adjust_cfa_offset -8
@@ -195,6 +208,7 @@ extern "C" [[gnu::used, gnu::visibility("hidden")]] void CmapsimOnReturningCall(
 
 void WatchCreatingSystemCalls() {
   ListInheritedDescriptors();
+  cmapsim_free_stack = EndOfSpareStack();
   if (g_sanitizer_calls != nullptr) {
     const void* const code = Address(&gnu_get_libc_version);
     if (const auto file = LoadedFile::Containing(code)) g_code_of_c_library = file->SegmentAt(code);
