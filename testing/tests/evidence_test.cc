@@ -75,6 +75,9 @@ TEST(Exits, PassAUnitTestOnlyWithAnAllowedStatus) {
               HasSubstr("never injected"));
   EXPECT_THAT(message(1, [] { cmapsim::Inject("service.process.kill"), _exit(1); }),
               HasSubstr("never injected"));
+  EXPECT_EQ(message(0, [] { std::quick_exit(1); }), "");
+  EXPECT_THAT(message(0, [] { cmapsim::Inject("service.process.kill"), std::quick_exit(1); }),
+              HasSubstr("never injected"));
 }
 
 // Runs a property whose body gets the number of its case. Returns the message of its failure, and
@@ -112,6 +115,7 @@ TEST(Properties, FailIfNoCaseReachesAFaultOfAllCases) {
                 ReadVersion();
                 if (number == 4) std::exit(1);
                 if (number == 5) _exit(1);
+                if (number == 6) std::quick_exit(1);
               }),
               HasSubstr("host.signal for occurrence 2 in usleep,"));
   EXPECT_THAT(FailureOf([](int /*number*/) { cmapsim::Inject("service.process.kill", 0); }),
@@ -148,9 +152,10 @@ TEST(Properties, CountTheirAllowedExits) {
     cmapsim::AllowExit(3);
     if (number == 4) std::exit(3);
     if (number == 5) _exit(3);
+    if (number == 6) std::quick_exit(3);
   });
   EXPECT_EQ(failure, "");
-  EXPECT_THAT(summary, HasSubstr("cases that ended with an allowed exit: 2\n"));
+  EXPECT_THAT(summary, HasSubstr("cases that ended with an allowed exit: 3\n"));
   EXPECT_THAT(summary, testing::Not(HasSubstr("in worlds")));
 }
 
@@ -159,6 +164,12 @@ TEST(Properties, RunTheExitHandlersOfACase) {
                 cmapsim::AllowExit(0);
                 std::atexit([] { CMAPSIM_CHECK(false); });
                 if (number > 3) std::exit(0);
+              }),
+              HasSubstr("expected: false"));
+  EXPECT_THAT(FailureOf([](int number) {
+                cmapsim::AllowExit(0);
+                std::at_quick_exit([] { CMAPSIM_CHECK(false); });
+                if (number > 3) std::quick_exit(0);
               }),
               HasSubstr("expected: false"));
 }

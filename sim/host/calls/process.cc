@@ -109,8 +109,11 @@ void exit(int status) noexcept {
   if (InClient() && g_host->must_be_exact()) Real().exit(status);
   Exit(status, Real().exit);
 }
+void quick_exit(int status) noexcept {
+  if (InClient() && g_host->must_be_exact()) Real().quick_exit(status);
+  Exit(status, Real().quick_exit);
+}
 void _exit(int status) { Exit(status, Real()._exit); }
-void quick_exit(int status) noexcept { Exit(status, Real().quick_exit); }
 
 // These do nothing whoever calls them, because the harness does not use the system's log.
 void syslog(int, const char*, ...) {}
