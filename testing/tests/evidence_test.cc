@@ -85,7 +85,6 @@ TEST(Exits, PassAUnitTestOnlyWithAnAllowedStatus) {
 std::pair<std::string, std::string> CheckProperty(const std::function<void(int)>& body) {
   auto& frameworks = cmapsim::internal::TheFrameworks();
   const auto tell = std::exchange(frameworks.googletest.tell, [](const auto& /*outcome*/) {});
-  ++frameworks.ended_tests;
   int number = 0;
   testing::internal::CaptureStderr();
   const auto result = rc::detail::checkTestable([&] {
@@ -172,6 +171,18 @@ TEST(Properties, RunTheExitHandlersOfACase) {
                 if (number > 3) std::quick_exit(0);
               }),
               HasSubstr("expected: false"));
+}
+
+TEST(Properties, AreJudgedApartEvenIfTheyShareALambda) {
+  const auto exits_from = [](int first) {
+    return FailureOf([first](int number) {
+      cmapsim::AllowExit(0);
+      if (number >= first) std::exit(0);
+    });
+  };
+  EXPECT_NE(FailureOf([](int /*number*/) { RC_FAIL("on purpose"); }), "");
+  EXPECT_THAT(exits_from(1), HasSubstr("cases of the property exited"));
+  EXPECT_EQ(exits_from(2), "");
 }
 
 TEST(Properties, FailIfAllCasesExit) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <rapidcheck.h>
+#include <unwind.h>
 
 #include <cmapsim/body.hpp>
 #include <functional>
@@ -18,9 +19,27 @@
 namespace cmapsim {
 namespace internal {
 
-// RapidCheck does not report when a property ends. A property is therefore identified by the type
-// of its body and by the current GoogleTest test. It is considered finished when the required
-// number of cases has passed, or when another property starts.
+// The function in which RapidCheck runs the cases of a property until one fails.
+void SearchProperty() __asm__(
+    "_ZN2rc6detail14searchPropertyERKNS_3GenINS0_15CaseDescriptionEEERKNS0_10TestParamsERNS0_"
+    "12TestListenerE") __attribute__((weak));
+
+// False while RapidCheck shrinks or reproduces a case.
+inline bool IsSearching() {
+  bool is_found = false;
+  const auto visit = [](_Unwind_Context* frame, void* found) {
+    if (_Unwind_GetRegionStart(frame) != reinterpret_cast<_Unwind_Ptr>(&SearchProperty))
+      return _URC_NO_REASON;
+    *static_cast<bool*>(found) = true;
+    return _URC_END_OF_STACK;
+  };
+  _Unwind_Backtrace(visit, &is_found);
+  return is_found;
+}
+
+// RapidCheck does not report when a property ends. It is considered finished when the required
+// number of cases has passed, or when another property starts. That is so if the type of the body
+// or the current GoogleTest test changes, or if a search follows the shrinking of a case.
 class PropertySummary {
  public:
   static PropertySummary& Of(const std::function<void()>& function) {
@@ -30,7 +49,10 @@ class PropertySummary {
 #else
     const void* const body = function ? &summary : nullptr;
 #endif
-    if (summary.body_ != body || summary.test_ != TheFrameworks().ended_tests) {
+    const bool was_searching = summary.is_searching_;
+    summary.is_searching_ = IsSearching();
+    if (summary.body_ != body || summary.test_ != TheFrameworks().ended_tests ||
+        (summary.is_searching_ && !was_searching)) {
       summary.Print();
       summary.has_failed_ = summary.has_hung_ = false;
       summary.why_worlds_.clear();
@@ -143,6 +165,7 @@ class PropertySummary {
 
   const void* body_ = nullptr;
   int test_ = 0;
+  bool is_searching_ = false;
   bool has_failed_ = false;  // if so, passing cases may be shrinking attempts
   bool has_hung_ = false;
   int cases_ = 0;
