@@ -121,7 +121,8 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
       (*debugger)->Repeat([&] { ended = RunWorld(world->spec, std::cref(*plan)); });
   if (!ended) return Error(ended.error());
   if (!debugged) return Error(debugged.error());
-  PrintPlanNotes(options.run.plan, *plan, ended->trace, PlanUseForProgram(*corosync));
+  const PlanUse use = PlanUseForProgram(*corosync);
+  PrintPlanNotes(options.run.plan, *plan, ended->trace, use);
   for (const std::string& note : ended->told) Inform("cmapsim: note: " + note);
   const RunVerdict verdict =
       VerdictOnRun(*ended, OutcomeInNotes(*ended), *bounds, crash.StackOfCrash(*ended));
@@ -141,6 +142,10 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   } else if (run.status != kConforms && options.expect.empty()) {
     run.message = options.run.plan + ": the run ended with " + ended->ending.text +
                   "; `cmapsim run --plan` shows the details";
+  } else if (run.status == kConforms && !plan->generated &&
+             !ReviewPlan(*plan, ended->trace, use).missed.empty()) {
+    run.status = kProblem;
+    run.message = options.run.plan + ": " + kPartNotTested;
   }
   return run;
 }
@@ -238,7 +243,8 @@ Command AddReplay(CommandLine& line) {
       "  0  the run has no finding; with --expect, the run matches\n"
       "  1  a violated clause, crash or hang that is no known departure, or a program that fails\n"
       "     as in `cmapsim run`; with --expect, the run does not match\n"
-      "  2  a usage error or a bad plan; without --expect, also a run that reached a limit\n\n"
+      "  2  a usage error or a bad plan; without --expect, also a run that reached a limit,\n"
+      "     or a program's run in which a fault or step never happened\n\n"
       "Examples:\n"
       "  cmapsim replay fixtures/plans/scenarios/event-after-a-day.yaml\n"
       "  cmapsim replay --library=BUILD/lib/libcmap.so.4 cmapsim-findings/FINDING.yaml\n"

@@ -189,11 +189,7 @@ int ReportEndOfRun(const RunOptions& options, const Plan& plan, const RunResult&
   for (const std::string& missed : review.missed)
     Inform("cmapsim: " + options.plan + ": " + missed);
   if (!printed) return FailWith(printed.error());
-  if (!review.missed.empty()) {
-    return FailWith(options.plan +
-                    ": part of the plan was not tested; fix each fault or step above, or mark it "
-                    "`optional: true`");
-  }
+  if (!review.missed.empty()) return FailWith(options.plan + ": " + kPartNotTested);
   const bool has_finding = status == kFinding && !options.pass_status;
   if (has_finding && !verdict.unjudged.empty()) return FailWith(verdict.unjudged);
   if (options.strict && !notes.empty() && !has_finding) {

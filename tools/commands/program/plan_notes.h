@@ -36,6 +36,9 @@ struct PlanReview {
   std::vector<std::string> missed;  // the faults and the steps of others that never happened
   std::vector<std::string> notes;   // all else, such as settings
 };
+// Follows the list `missed` if that is why a command fails.
+inline constexpr char kPartNotTested[] =
+    "part of the plan was not tested; fix each fault or step above, or mark it `optional: true`";
 // A step from `until_ns` on, where the user has ended the run, gets only a note.
 [[nodiscard]] PlanReview ReviewPlan(const Plan& plan, std::string_view trace, const PlanUse& use,
                                     std::optional<Nanos> until_ns = {});

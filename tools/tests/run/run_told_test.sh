@@ -56,7 +56,13 @@ says 'or mark it `optional: true`'
 run 1 --strict --plan="$work/undone.yaml" -- false
 says 'fault 0, service.process.kill, was never injected'
 run 0 --pass-status --plan="$work/undone.yaml" -- true
+call 2 replay "$work/undone.yaml" -- true
+says 'fault 0, service.process.kill, was never injected'
+says 'or mark it `optional: true`'
+call 1 replay "$work/undone.yaml" -- false
+call 0 replay --expect=exit "$work/undone.yaml" -- true
 echo 'generated: true' >>"$work/undone.yaml"
+call 0 replay "$work/undone.yaml" -- true
 run 0 --plan="$work/undone.yaml" -- true
 says 'fault 0, service.process.kill, was never injected'
 run 2 --strict --plan="$work/undone.yaml" -- true
