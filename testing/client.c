@@ -393,6 +393,7 @@ void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size) {
 const char* cmapsim_noted(enum cmapsim_topic topic, size_t* size) {
   return g_host->noted(topic, size);
 }
+void cmapsim_count_calls(int counts) { host_requiring_body(__func__)->count_calls(counts); }
 void cmapsim_fail_call(const char* function, const char* key, int64_t nth, int error) {
   host_requiring_body(__func__)->fail_call(function, key, nth, error);
 }

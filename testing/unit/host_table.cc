@@ -252,4 +252,6 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
     .run_case_in_world = &Run<&RunBodyOfCase>,
     .run_case_after_hang = &Run<&RunBodyAfterHang>,
     .allow_exit = [](int status) { RunningBody().AllowExit(status); },
+    .count_calls =
+        [](int counts) { CallerInBody() = counts != 0 ? Caller::kClient : Caller::kHarness; },
 };

@@ -81,6 +81,7 @@ struct cmapsim_host {
   const struct cmapsim_result* (*run_case_after_hang)(const char* name, void (*body)(void* context),
                                                       void* context);
   void (*allow_exit)(int status);
+  void (*count_calls)(int counts);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */
 

@@ -141,6 +141,9 @@ void cmapsim_note(enum cmapsim_topic topic, const char* text, size_t size);
 /* Returns the note from the last cmapsim_run, which may contain null bytes. Call it outside the
  * test body. */
 const char* cmapsim_noted(enum cmapsim_topic topic, size_t* size);
+/* For an adapter whose framework runs code in the test body. After a call with 0, the calls of this
+ * thread are not counted and get no faults, until a call with 1. */
+void cmapsim_count_calls(int counts);
 
 /* Keys -------------------------------------------------------------------------------------------
  *
