@@ -87,25 +87,34 @@ static inline void cmapsim_cmocka_enter(char phase) {
   size_t i;
   cmapsim_cmocka.phase = phase;
   cmapsim_cmocka_note(phase);
-  if (phase == CMAPSIM_CMOCKA_TEARDOWN && !cmapsim_cmocka.has_test_returned) return;
-  for (i = 0; i < sizeof crashes / sizeof *crashes; ++i)
-    CMAPSIM_UNWRAPPED(signal)(crashes[i], SIG_DFL);
+  if (phase != CMAPSIM_CMOCKA_TEARDOWN || cmapsim_cmocka.has_test_returned) {
+    for (i = 0; i < sizeof crashes / sizeof *crashes; ++i)
+      CMAPSIM_UNWRAPPED(signal)(crashes[i], SIG_DFL);
+  }
+  cmapsim_count_calls(1);
+}
+
+/* The runner reads the clock and allocates memory, which must not reach the test's faults. */
+static inline int cmapsim_cmocka_leave(int result) {
+  cmapsim_count_calls(0);
+  return result;
 }
 
 static inline int cmapsim_cmocka_call_setup(void** state) {
   cmapsim_cmocka_enter(CMAPSIM_CMOCKA_SETUP);
-  return cmapsim_cmocka.test->setup_func(state);
+  return cmapsim_cmocka_leave(cmapsim_cmocka.test->setup_func(state));
 }
 
 static inline void cmapsim_cmocka_call_test(void** state) {
   cmapsim_cmocka_enter(CMAPSIM_CMOCKA_TEST);
   cmapsim_cmocka.test->test_func(state);
+  cmapsim_count_calls(0);
   cmapsim_cmocka.has_test_returned = 1;
 }
 
 static inline int cmapsim_cmocka_call_teardown(void** state) {
   cmapsim_cmocka_enter(CMAPSIM_CMOCKA_TEARDOWN);
-  return cmapsim_cmocka.test->teardown_func(state);
+  return cmapsim_cmocka_leave(cmapsim_cmocka.test->teardown_func(state));
 }
 
 /* The teardown of the second runner's group, which is followed by the XML. */
@@ -168,7 +177,9 @@ static inline void cmapsim_cmocka_at_exit(void) {
     cmapsim_end();
   }
   if (cmapsim_cmocka.output[0] != '\0') return; /* the test is over */
+  cmapsim_count_calls(0);
   _cmocka_run_group_tests("cmapsim", &test, 1, NULL, cmapsim_cmocka_capture);
+  cmapsim_count_calls(1);
   message = cmapsim_cmocka_read_message();
   if (message == NULL) cmapsim_end(); /* the thread has called skip() */
   own = cmapsim_cmocka_last(message, ":0: error: Failure!");
@@ -185,6 +196,7 @@ static inline void cmapsim_cmocka_body(void* context) {
       given->teardown_func ? cmapsim_cmocka_call_teardown : NULL,
       cmapsim_cmocka.state != NULL ? cmapsim_cmocka.state : given->initial_state};
   char* const xml_file = CMAPSIM_UNWRAPPED(getenv)("CMOCKA_XML_FILE");
+  cmapsim_count_calls(0);
   cmapsim_cmocka.test = given;
   /* These are allocated first, because the test may make allocations fail. */
   cmapsim_cmocka.output = (char*)CMAPSIM_UNWRAPPED(calloc)(kOutputSize + 1, 1);

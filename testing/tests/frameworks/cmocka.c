@@ -1,6 +1,7 @@
-/* Tests with cmocka: two pass, one is skipped, eight fail. */
+/* Tests with cmocka: three pass, one is skipped, nine fail. */
 #include <cmapsim/cmocka.h>
 #include <corosync/cmap.h>
+#include <time.h>
 
 static void passes(void** state) {
   cmap_handle_t handle;
@@ -62,6 +63,25 @@ static void hides_the_xml(void** state) {
   fail();
 }
 
+static int request_jump(void** state) {
+  (void)state;
+  cmapsim_inject("host.clock.jump, jump: 1h", 2);
+  return 0;
+}
+static void sees_the_jump(void** state) {
+  struct timespec before, after;
+  (void)state;
+  clock_gettime(CLOCK_REALTIME, &before);
+  clock_gettime(CLOCK_REALTIME, &after);
+  assert_true(after.tv_sec - before.tv_sec >= 3600);
+}
+static void reaches_no_fault(void** state) {
+  (void)state;
+  cmapsim_inject("host.clock.jump, jump: 1h", 1);
+  cmapsim_inject("host.signal, signal: SIGURG", 1);
+  cmapsim_inject("host.malloc.errno, errno: ENOMEM", 1);
+}
+
 /* The test is linked with --wrap=signal, and the adapter must not call this mock. */
 void __wrap_signal(void) { abort(); }
 
@@ -74,6 +94,7 @@ int main(void) {
       cmapsim_unit_test_setup_teardown(uses_its_connection, connect_client, disconnect_client),
       cmapsim_unit_test_setup(leaks_its_connection, connect_client),
       cmapsim_unit_test_setup(follows_a_deadlock, wait_in_setup),
+      cmapsim_unit_test_setup(sees_the_jump, request_jump), cmapsim_unit_test(reaches_no_fault),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
