@@ -122,12 +122,13 @@ done
 
 test_case 'cmocka'
 compile cmocka -D_GNU_SOURCE -Wl,--wrap=signal -lcmocka || exit 1
-says 9 cmocka "$(at cmocka _non_null): error: Failure!" \
+says 10 cmocka "$(at cmocka _non_null): error: Failure!" \
   "$(at cmocka '(1, 2)'): error: Failure!" '[  SKIPPED ] skips' '= deadlock poll' '[       OK ] passes' \
   'cmapsim_unit_test with cmocka' '[  FAILED  ] has_no_body' '[       OK ] uses_its_connection' \
   '[  FAILED  ] leaks_its_connection' 'in crashes' '[  ERROR   ] follows_a_deadlock' \
   '[  FAILED  ] hides_the_xml' '[       OK ] sees_the_jump' 'host.clock.jump was never injected' \
-  'host.signal was never injected' 'host.malloc.errno was never injected'
+  'host.signal was never injected' 'host.malloc.errno was never injected' \
+  '[  FAILED  ] fails_before_exit' '[       OK ] passes_before_exit'
 
 test_case 'the XML is well-formed whatever bytes a test prints, and wherever they are cut'
 has_valid_xml() {

@@ -51,6 +51,7 @@ enum cmapsim_cmocka_event {
   CMAPSIM_CMOCKA_SETUP = 's',
   CMAPSIM_CMOCKA_TEST = 't',
   CMAPSIM_CMOCKA_TEARDOWN = 'd',
+  CMAPSIM_CMOCKA_NO_RETURN = 'n', /* from the test function */
   CMAPSIM_CMOCKA_BLOCKS_REMAIN = 'b'
 };
 
@@ -113,6 +114,7 @@ static inline void cmapsim_cmocka_call_test(void** state) {
 }
 
 static inline int cmapsim_cmocka_call_teardown(void** state) {
+  if (!cmapsim_cmocka.has_test_returned) cmapsim_cmocka_note(CMAPSIM_CMOCKA_NO_RETURN);
   cmapsim_cmocka_enter(CMAPSIM_CMOCKA_TEARDOWN);
   return cmapsim_cmocka_leave(cmapsim_cmocka.test->teardown_func(state));
 }
@@ -248,6 +250,23 @@ static inline const char* cmapsim_cmocka_before(const char* text, const char* su
   return text + (rest <= size && strcmp(text + rest, suffix) == 0 ? rest : size);
 }
 
+/* An allowed _exit in the teardown ends the process before cmocka has printed the test's failure. */
+static inline const struct cmapsim_result* cmapsim_cmocka_with_lost_failure(
+    const struct cmapsim_result* result) {
+  static struct cmapsim_result failed;
+  size_t size;
+  const char* const events = cmapsim_noted(CMAPSIM_NOTE_FRAMEWORK, &size);
+  if (!result->passed || result->skipped || size == 0 ||
+      events[size - 1] != CMAPSIM_CMOCKA_TEARDOWN ||
+      memchr(events, CMAPSIM_CMOCKA_NO_RETURN, size) == NULL)
+    return result;
+  failed = *result;
+  failed.passed = 0;
+  failed.summary = failed.message =
+      "The test failed or called skip(), and its teardown exited before cmocka could report that.";
+  return &failed;
+}
+
 static inline void cmapsim_cmocka_run(const struct CMUnitTest* test) {
   const struct cmapsim_result* const result =
       cmapsim_run(test->name,
@@ -256,7 +275,7 @@ static inline void cmapsim_cmocka_run(const struct CMUnitTest* test) {
                   (void*)(uintptr_t)test);
   size_t size;
   const char* const events = cmapsim_noted(CMAPSIM_NOTE_FRAMEWORK, &size);
-  cmapsim_cmocka.result = result;
+  cmapsim_cmocka.result = cmapsim_cmocka_with_lost_failure(result);
   cmapsim_cmocka.phase = result->passed || size == 0 ? (char)CMAPSIM_CMOCKA_TEST : events[size - 1];
   /* Blocks that no check of the test has found, such as those of a setup, fail the whole group. */
   if (memchr(events, CMAPSIM_CMOCKA_BLOCKS_REMAIN, size)) (void)_test_malloc(1, test->name, 0);

@@ -1,7 +1,8 @@
-/* Tests with cmocka: three pass, one is skipped, nine fail. */
+/* Tests with cmocka: four pass, one is skipped, ten fail. */
 #include <cmapsim/cmocka.h>
 #include <corosync/cmap.h>
 #include <time.h>
+#include <unistd.h>
 
 static void passes(void** state) {
   cmap_handle_t handle;
@@ -82,6 +83,14 @@ static void reaches_no_fault(void** state) {
   cmapsim_inject("host.malloc.errno, errno: ENOMEM", 1);
 }
 
+static void fails_before_exit(void** state) { fails(state); }
+static void passes_before_exit(void** state) { (void)state; }
+static int exit_at_once(void** state) {
+  (void)state;
+  cmapsim_allow_exit(3);
+  _exit(3);
+}
+
 /* The test is linked with --wrap=signal, and the adapter must not call this mock. */
 void __wrap_signal(void) { abort(); }
 
@@ -95,6 +104,8 @@ int main(void) {
       cmapsim_unit_test_setup(leaks_its_connection, connect_client),
       cmapsim_unit_test_setup(follows_a_deadlock, wait_in_setup),
       cmapsim_unit_test_setup(sees_the_jump, request_jump), cmapsim_unit_test(reaches_no_fault),
+      cmapsim_unit_test_teardown(fails_before_exit, exit_at_once),
+      cmapsim_unit_test_teardown(passes_before_exit, exit_at_once),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);
 }
