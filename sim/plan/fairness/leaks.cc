@@ -58,8 +58,7 @@ std::map<int64_t, OpenDescriptor> DescriptorReader::Open() const {
     for (const int64_t fd : one.sockets) {
       OpenDescriptor& open = all[fd];
       if (one.is_held) open.handle = one.handle;
-      open.has_rings = open.has_rings || one.is_held || one.may_leak;
-      open.concerns_library = open.has_rings && open.handle.empty();
+      open.concerns_library = (open.concerns_library || one.may_leak) && open.handle.empty();
     }
   }
   return all;

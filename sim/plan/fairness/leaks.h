@@ -1,5 +1,5 @@
 // Finds leaked descriptors in a trace, and tells whether the client or its library is to blame.
-// Sweeps of programs and users' unit tests use this.
+// Sweeps of programs and fuzz targets use this. Unit tests use only IsFileOfLibqb.
 //
 //   for (const auto& [fd, open] : OpenDescriptorsIn(trace)) ...
 //   open.concerns_library      // libqb has not closed it, although cmap_initialize has failed
@@ -24,7 +24,6 @@ inline namespace fairness {
 struct OpenDescriptor {
   std::string call;         // that opened it
   std::string handle = {};  // of its connection, if the client has not finalized that
-  bool has_rings = false;   // its connection is open, with its mappings
   bool concerns_library = false;
 };
 
