@@ -27,6 +27,11 @@ static void lose_block(size_t size) {
 }
 
 static void body(void* name) {
+  if (strcmp(name, "reallocates") == 0) {
+    g_block = realloc(g_block, 7777);
+    g_block = NULL;
+    return;
+  }
   if (strcmp(name, "allows_memory") == 0) cmapsim_allow_leaks_of(CMAPSIM_LEAK_MEMORY);
   if (strcmp(name, "allows_descriptors") == 0) {
     cmapsim_allow_leaks_of(CMAPSIM_LEAK_DESCRIPTORS);

@@ -1,11 +1,13 @@
 #include "testing/unit/leaks/leaked_memory.h"
 
+#include <dlfcn.h>
 #include <pthread.h>
 #include <sched.h>
 
 #include <array>
 #include <atomic>
 #include <cstdint>
+#include <cstdlib>
 #include <cstring>
 #include <unordered_set>
 
@@ -32,6 +34,8 @@ std::atomic_flag g_program_allocations_lock;
 
 // The blocks that the body has allocated and not freed. Null outside the body's process.
 Blocks* g_body_allocations = nullptr;
+// If not, that set is incomplete. The realloc of -fsanitize=leak calls no hook.
+bool g_sees_realloc = false;
 
 // A mutex would pass through the functions that cmapsim and the sanitizer interpose.
 void LockProgramAllocations() {
@@ -66,6 +70,17 @@ void RecordBlock(const volatile void* block) {
   }
 }
 
+bool DoesReallocCallHooks() {
+  // The compiler would turn a direct call into one of malloc.
+  const auto reallocate = reinterpret_cast<decltype(&realloc)>(dlsym(RTLD_DEFAULT, "realloc"));
+  void* const block = reallocate(nullptr, 1);
+  LockProgramAllocations();
+  const bool is_recorded = g_program_allocations->contains(Inverted(block));
+  UnlockProgramAllocations();
+  std::free(block);
+  return is_recorded;
+}
+
 // A pointer that the body's dead frames have left there would hide its leak.
 [[gnu::noinline]] void ClearStackBelow() {
   std::array<char, 32 << 10> stack;
@@ -82,6 +97,7 @@ void WatchAllocationsOfProgram(const cmapsim_program* program) {
   const auto on_allocation = [](const volatile void* block, size_t) { RecordBlock<true>(block); };
   if (program->install_hooks(on_allocation, &RecordBlock<false>) == 0)
     RefuseTests("cannot install allocation hooks: LeakSanitizer's limit on hooks has been reached");
+  g_sees_realloc = DoesReallocCallHooks();
 }
 
 void WatchAllocationsOfBody() {
@@ -90,7 +106,8 @@ void WatchAllocationsOfBody() {
 
 bool HasLeakedMemory() {
   // The check takes longer than most tests.
-  if (g_body_allocations == nullptr || g_body_allocations->empty()) return false;
+  if (g_body_allocations == nullptr || (g_sees_realloc && g_body_allocations->empty()))
+    return false;
   const UntimedCalls unnoticed;
   for (const uintptr_t inverted : *g_program_allocations) {
     // NOLINTNEXTLINE(performance-no-int-to-ptr)
