@@ -94,6 +94,12 @@ static int glib_loop(void) {
   return end_watch(&watch);
 }
 
+/* GLib never closes the eventfd of its default context. */
+static int uses_default_context(void) {
+  g_main_context_iteration(NULL, FALSE);
+  return reads();
+}
+
 static void* poll_for_event(void* given) {
   struct watch* const watch = given;
   struct pollfd one = {watch->fd, POLLIN, 0};
@@ -223,6 +229,7 @@ const struct client correct_clients[] = {
     CLIENT(reads),
     CLIENT(libqb_loop),
     CLIENT(glib_loop),
+    CLIENT(uses_default_context),
     CLIENT(dispatches_in_thread),
     CLIENT(has_large_stack),
     CLIENT(sends_burst),

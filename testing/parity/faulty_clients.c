@@ -28,6 +28,14 @@ static int leaks_connection(void) {
   return 0;
 }
 
+static int forgets_fclose(void) {
+  FILE* const file = fopen("/etc/passwd", "r");
+  if (file == NULL) return give_up("cannot open");
+  if (!can_read()) return give_up("cannot read");
+  fclose(file);
+  return 0;
+}
+
 static int trusts_closed_handle(void) {
   cmap_handle_t handle = 0;
   uint32_t version = 0;
@@ -211,6 +219,7 @@ __attribute__((no_sanitize("undefined"))) static int trusts_malloc(void) {
 const struct client faulty_clients[] = {
     CLIENT(crashes_in_header),
     CLIENT(leaks_connection),
+    CLIENT(forgets_fclose),
     CLIENT(trusts_closed_handle),
     CLIENT(closes_twice),
     CLIENT(has_small_stack),
