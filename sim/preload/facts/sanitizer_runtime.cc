@@ -1,11 +1,13 @@
 // Recognises the calls that a sanitizer makes for itself: UBSan tests a pointer by writing it into
 // a pipe, and a symbolizer maps files or starts a process. A fault in such a call would cause a
 // false report, and what it leaves open is no leak of the program.
+#include "sim/preload/facts/sanitizer_runtime.h"
+
 #include <dlfcn.h>
 #include <unwind.h>
 
 #include <algorithm>
-#include <span>
+#include <initializer_list>
 #include <string_view>
 #include <vector>
 
@@ -21,14 +23,24 @@ inline namespace preload {
 namespace {
 
 // clang links a sanitizer into the program, where only names tell its functions apart.
+class LinkedFunctions {
+ public:
+  LinkedFunctions(std::initializer_list<std::string_view> prefixes)
+      : code_(FileSymbols(LoadedFile::Program()).Functions([prefixes](std::string_view name) {
+          return BeginsWithOneOf(name, prefixes);
+        })) {}
+
+  [[nodiscard]] bool Contain(const char* address) const {
+    return std::ranges::any_of(code_, [address](Memory code) { return LiesIn(address, code); });
+  }
+
+ private:
+  std::vector<Memory> code_;
+};
+
 bool IsInternalToLinkedSanitizer(const char* address) {
-  static const auto* const functions =
-      new std::vector(FileSymbols(LoadedFile::Program()).Functions([](std::string_view name) {
-        return name.starts_with("_ZN11__sanitizer");
-      }));
-  return std::ranges::any_of(*functions, [address](std::span<char> code) {
-    return address > code.data() && address <= code.data() + code.size();
-  });
+  static const auto* const functions = new LinkedFunctions{"_ZN11__sanitizer"};
+  return functions->Contain(address);
 }
 
 bool IsInSanitizerLibrary(const char* address) {
@@ -51,7 +63,7 @@ bool IsSanitizerOnStack() {
   _Unwind_Backtrace(
       [](_Unwind_Context* context, void* given) {
         Search& state = *static_cast<Search*>(given);
-        const auto* const address = reinterpret_cast<const char*>(_Unwind_GetIP(context));
+        const auto* const address = reinterpret_cast<const char*>(_Unwind_GetIP(context) - 1);
         state.in_library = IsInSanitizerLibrary(address) ? state.in_library + 1 : 0;
         state.found =
             state.in_library > kFramesOfInterceptor || IsInternalToLinkedSanitizer(address);
@@ -66,5 +78,13 @@ bool IsSanitizerOnStack() {
 }
 
 }  // namespace
+
+bool IsInSanitizer(const char* instruction) {
+  if (g_sanitizer_calls == nullptr) return IsInSanitizerLibrary(instruction);
+  static const auto* const interceptors = new LinkedFunctions{"__interceptor_", "___interceptor_"};
+  return IsInSanitizerLibrary(instruction) || interceptors->Contain(instruction) ||
+         IsInternalToLinkedSanitizer(instruction);
+}
+
 }  // namespace preload
 }  // namespace cmapsim

@@ -14,7 +14,7 @@
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/text.h"
 #include "sim/injection/counted/world_client.h"
-#include "sim/runtime/elf/file_symbols.h"
+#include "sim/preload/facts/sanitizer_runtime.h"
 #include "sim/runtime/elf/loaded_file.h"
 #include "testing/unit/refusal.h"
 
@@ -65,21 +65,9 @@ bool IsInCmapsim(const char* address) {
   return IsInFile(address, {"libcmapsim_tests.so", "libcmapsim_cases.so"});
 }
 
-// clang links a sanitizer into the program.
-bool IsInLinkedInterceptor(const char* address) {
-  if (g_sanitizer_calls == nullptr) return false;
-  static const auto* const functions =
-      new std::vector(FileSymbols(LoadedFile::Program()).Functions([](std::string_view name) {
-        return BeginsWithOneOf(name, {"__interceptor_", "___interceptor_"});
-      }));
-  return std::ranges::any_of(*functions, [address](Memory code) { return LiesIn(address, code); });
-}
-
 bool IsInLanguageRuntime(const char* address) {
   return IsInCLibrary(address) || IsInCmapsim(address) ||
-         IsInFile(address, {"libstdc++.so", "libc++.so", "libasan.so", "liblsan.so", "libtsan.so",
-                            "libclang_rt."}) ||
-         IsInLinkedInterceptor(address);
+         IsInFile(address, {"libstdc++.so", "libc++.so"}) || IsInSanitizer(address);
 }
 
 bool IsInstalled(const LoadedFile& file) {
