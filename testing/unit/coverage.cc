@@ -15,6 +15,7 @@
 
 #include "sim/injection/counted/world_client.h"
 #include "sim/runtime/elf/file_symbols.h"
+#include "sim/world/corosync/build_tree.h"
 #include "testing/unit/refusal.h"
 
 namespace cmapsim {
@@ -38,13 +39,8 @@ ProgramCoverage& TheCoverage() {
   return *coverage;
 }
 
-bool IsOfSystem(const LoadedFile& loaded) {
-  const std::string_view path = loaded.path();
-  return path.starts_with("/lib") || path.starts_with("/usr/lib");
-}
-
 void NoteIfGcovIsStripped(const LoadedFile& loaded, const FileSymbols& file) {
-  if (IsOfSystem(loaded) || !file.Section(".symtab").empty()) return;
+  if (IsOfSystem(loaded.path()) || !file.Section(".symtab").empty()) return;
   const std::span<char> texts = file.Section(".rodata");
   constexpr std::string_view kOfRuntime = "GCOV_PREFIX_STRIP";
   if (std::string_view(texts.data(), texts.size()).find(kOfRuntime) == kOfRuntime.npos) return;
@@ -83,7 +79,7 @@ void FindCounters(ProgramCoverage& coverage) {
     for (const LoadedFile& file : coverage.files) {
       if (file.Contains(Address(&FindCounters)) || file.base() == getauxval(AT_SYSINFO_EHDR))
         continue;
-      if (IsOfSystem(file) == of_system) AddCountersOf(file, coverage.arrays);
+      if (IsOfSystem(file.path()) == of_system) AddCountersOf(file, coverage.arrays);
     }
   };
   search(/*of_system=*/false);

@@ -16,6 +16,7 @@
 #include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/sanitizer_runtime.h"
 #include "sim/runtime/elf/loaded_file.h"
+#include "sim/world/corosync/build_tree.h"
 #include "testing/unit/refusal.h"
 
 namespace cmapsim {
@@ -73,8 +74,7 @@ bool IsInLanguageRuntime(const char* address) {
 bool IsInstalled(const LoadedFile& file) {
   std::error_code error;
   const std::string path = std::filesystem::canonical(file.AbsolutePath(), error);
-  return BeginsWithOneOf(path, {"/lib/", "/lib64/", "/usr/lib/", "/usr/lib64/", "/usr/local/lib/",
-                                "/usr/local/lib64/"}) ||
+  return IsOfSystem(path) || BeginsWithOneOf(path, {"/usr/local/lib/", "/usr/local/lib64/"}) ||
          path.find("/site-packages/") != path.npos;
 }
 
