@@ -16,18 +16,17 @@ void HandleNotes::WriteNumber(uint64_t number, int base) const {
   Write({text.data(), std::to_chars(text.data(), text.data() + text.size(), number, base).ptr});
 }
 
-void HandleNotes::EndWithFrame(const CallOrigin& call) const {
+void HandleNotes::WriteFrame(const char* instruction) const {
   Dl_info info = {};
   link_map* file = nullptr;
   // A call from libffi comes from a script, whose line no address can show.
-  if (dladdr1(call.instruction(), &info, reinterpret_cast<void**>(&file), RTLD_DL_LINKMAP) != 0 &&
+  if (dladdr1(instruction, &info, reinterpret_cast<void**>(&file), RTLD_DL_LINKMAP) != 0 &&
       !BaseNameOf(file->l_name).starts_with("libffi.so")) {
     Write(" 0x");
-    WriteNumber(static_cast<uint64_t>(call.instruction() - static_cast<char*>(info.dli_fbase)), 16);
+    WriteNumber(static_cast<uint64_t>(instruction - static_cast<char*>(info.dli_fbase)), 16);
     Write(" ");
     Write(*file->l_name == '\0' ? executable_ : file->l_name);
   }
-  Write("\n");
 }
 
 void HandleNotes::Opened(uint64_t connection, const CallOrigin& opener) const {
@@ -35,7 +34,8 @@ void HandleNotes::Opened(uint64_t connection, const CallOrigin& opener) const {
   WriteNumber(connection, 10);
   Write(" ");
   Write(opener.function);
-  EndWithFrame(opener);
+  WriteFrame(opener.instruction());
+  Write("\n");
 }
 
 void HandleNotes::Closed(uint64_t connection) const {
@@ -49,7 +49,8 @@ void HandleNotes::UsedClosedHandle(const CallOrigin& call, const CallOrigin& clo
   Write(call.function);
   Write(" ");
   Write(closer.function);
-  EndWithFrame(call);
+  WriteFrame(call.instruction());
+  Write("\n");
 }
 
 std::string NotedCall::Text(std::string_view place) const {

@@ -28,11 +28,12 @@ class HandleNotes {
   void Opened(uint64_t connection, const CallOrigin& opener) const;
   void Closed(uint64_t connection) const;
   void UsedClosedHandle(const CallOrigin& call, const CallOrigin& closer) const;
+  // Writes " 0x11a9 /path/program", or nothing if the address has no source line to show.
+  void WriteFrame(const char* instruction) const;
 
  private:
   void Write(std::string_view part) const { write_(context_, part); }
   void WriteNumber(uint64_t number, int base) const;
-  void EndWithFrame(const CallOrigin& call) const;
 
   const char* executable_;
   void (*write_)(void* context, std::string_view part);

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 #include <filesystem>
 #include <span>
 
@@ -15,6 +14,7 @@
 #include "sim/core/text.h"
 #include "sim/injection/counted/world_client.h"
 #include "sim/preload/facts/sanitizer_runtime.h"
+#include "sim/runtime/calls/handle_notes.h"
 #include "sim/runtime/elf/loaded_file.h"
 #include "sim/world/corosync/build_tree.h"
 #include "testing/unit/refusal.h"
@@ -111,12 +111,12 @@ bool IsInConnect(const char* address) {
 }
 
 std::string TextOfFrame(const char* address) {
-  const auto file = LoadedFile::Containing(address);
-  if (!file) return {};
-  std::array<char, 24> offset;
-  std::snprintf(offset.data(), offset.size(), "0x%tx ",
-                address - static_cast<const char*>(SymbolAt(address).dli_fbase));
-  return offset.data() + (*file->path() == '\0' ? OwnExecutable() : file->AbsolutePath());
+  std::string text;
+  const auto append = [](void* all, std::string_view part) {
+    static_cast<std::string*>(all)->append(part);
+  };
+  HandleNotes(OwnExecutable().c_str(), append, &text).WriteFrame(address);
+  return text.erase(0, 1);
 }
 
 }  // namespace
