@@ -28,8 +28,11 @@ static void lose_block(size_t size) {
 
 static void body(void* name) {
   if (strcmp(name, "reallocates") == 0) {
-    g_block = realloc(g_block, 7777);
-    g_block = NULL;
+    /* LSan has no quarantine, so a dangling pointer may hide the first block. */
+    for (int i = 0; i < 10; ++i) {
+      g_block = realloc(g_block, 7777);
+      g_block = NULL;
+    }
     return;
   }
   if (strcmp(name, "allows_memory") == 0) cmapsim_allow_leaks_of(CMAPSIM_LEAK_MEMORY);

@@ -22,6 +22,6 @@ for how in unit case; do
 
   test_case "$how: a block of realloc counts, although LSan calls no hook for it"
   ends 0 "$work/lsan_tests" $how keeps
-  expect 1 '7777 byte(s) leaked in 1 allocation(s)' "$work/lsan_tests" $how reallocates
+  expect 1 'LeakSanitizer: detected memory leaks' "$work/lsan_tests" $how reallocates
 done
 finish
