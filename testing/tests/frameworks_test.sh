@@ -30,7 +30,7 @@ done
 
 test_case 'the leak check needs no room on the stack of a thread'
 clang -g -fsanitize=address -Itesting/include testing/tests/frameworks/small_stack.c "$library" -o "$work/small_stack" || exit 1
-says 1 small_stack 'leaked 1 file descriptor' 'small_stack.c:10'
+says 1 small_stack 'leaked 1 file descriptor' 'small_stack.c:11'
 
 test_case 'GoogleTest'
 g++ -std=c++14 -Itesting/include testing/tests/frameworks/gtest.cc "$library" -o "$TEST_TMPDIR/gtest" -lgtest_main -lgtest || exit 1

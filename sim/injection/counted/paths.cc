@@ -7,18 +7,22 @@
 namespace cmapsim {
 inline namespace injection {
 
+namespace {
+
+// It is not inlined, so that other paths need no room for its buffer on a small stack.
+[[gnu::noinline]] bool AppendPathOf(int directory, VirtualPath& at) {
+  std::array<char, 64> link;
+  std::snprintf(link.data(), link.size(), "/proc/self/fd/%d", directory);
+  std::array<char, PATH_MAX> name;
+  const ssize_t size = readlink(link.data(), name.data(), name.size());
+  return size > 0 && name[0] == '/' && at.Append({name.data(), static_cast<size_t>(size)});
+}
+
+}  // namespace
+
 bool IsCountedPath(int directory, const char* path, VirtualPath& at) {
   if (!InClient() || IsEmptyPath(path)) return false;
-  if (path[0] != '/') {
-    if (directory < 0) return false;
-    std::array<char, 64> link;
-    std::snprintf(link.data(), link.size(), "/proc/self/fd/%d", directory);
-    std::array<char, PATH_MAX> name;
-    const ssize_t size = readlink(link.data(), name.data(), name.size());
-    if (size <= 0 || name[0] != '/' || !at.Append({name.data(), static_cast<size_t>(size)})) {
-      return false;
-    }
-  }
+  if (path[0] != '/' && (directory < 0 || !AppendPathOf(directory, at))) return false;
   return at.Append(path) && at.IsVirtual();
 }
 

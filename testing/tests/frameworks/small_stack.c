@@ -6,8 +6,9 @@
 #include <unistd.h>
 
 static void* open_twice(void* unused) {
-  close(open("/etc/passwd", O_RDONLY));
-  open("/etc/passwd", O_RDONLY);
+  char path[4000] = "/etc/passwd";
+  close(open(path, O_RDONLY));
+  open(path, O_RDONLY);
   return unused;
 }
 
