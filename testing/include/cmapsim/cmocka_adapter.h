@@ -250,7 +250,7 @@ static inline const char* cmapsim_cmocka_before(const char* text, const char* su
   return text + (rest <= size && strcmp(text + rest, suffix) == 0 ? rest : size);
 }
 
-/* An allowed _exit in the teardown ends the process before cmocka has printed the test's failure. */
+/* An allowed _exit in the teardown ends the process before cmocka prints the test's failure. */
 static inline const struct cmapsim_result* cmapsim_cmocka_with_lost_failure(
     const struct cmapsim_result* result) {
   static struct cmapsim_result failed;
