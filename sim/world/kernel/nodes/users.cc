@@ -30,12 +30,16 @@ void SimulateOwner(uint32_t& user, uint32_t& group) {
 }
 
 void SimulateCredentials(ucred& credentials) {
-  if (!TheConfig().simulates_users) return;
-  credentials.uid = credentials.gid = 0;
+  const bool simulates_users = TheConfig().simulates_users;
+  if (simulates_users) credentials.uid = credentials.gid = 0;
   for (const Thread& thread : UsedThreads()) {
     if (thread.state == State::kFree || thread.process != credentials.pid) continue;
-    credentials.uid = thread.user.effective;
-    credentials.gid = thread.group.effective;
+    if (simulates_users) {
+      credentials.uid = thread.user.effective;
+      credentials.gid = thread.group.effective;
+    } else if (Me().of_program && !thread.of_program) {
+      credentials.uid = credentials.gid = 0;
+    }
   }
 }
 
