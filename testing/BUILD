@@ -37,6 +37,7 @@ cc_library(
     linkopts = ["-ldl"],
     linkstatic = 1,  # for sanitizer_hook.c
     deps = [
+        "//sim/runtime/functions",
         "//sim/world/nesting",
         "//testing/include:headers",
         "//testing/unit:host_table",
@@ -271,6 +272,42 @@ sh_test(
     data = [
         ":real_corosync_tests",
         "//tools:cmapsim",
+        "@system//:corosync_daemon",
+    ],
+    tags = NO_SANITIZER,
+)
+
+cc_binary(
+    name = "cluster_api_tests",
+    testonly = 1,
+    srcs = ["tests/cluster_api_test.cc"],
+    linkopts = [
+        "-lcfg",
+        "-lcpg",
+        "-lquorum",
+        "-lvotequorum",
+    ],
+    deps = [
+        ":testing",
+        "@system//:gtest_main",
+        "@system//:rapidcheck",
+    ],
+)
+
+sh_test(
+    name = "cluster_api_test",
+    size = "small",
+    srcs = ["tests/cluster_api_test.sh"],
+    data = [
+        "tests/cluster_api.py",
+        "tests/reads_messages.c",
+        ":cluster_api_tests",
+        ":library_file",
+        "//testing/bindings:libcmapsim_test.so",
+        "//testing/bindings:pytest_cmapsim.py",
+        "//testing/include:header_files",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
         "@system//:corosync_daemon",
     ],
     tags = NO_SANITIZER,

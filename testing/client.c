@@ -415,28 +415,46 @@ void cmapsim_join_node(uint32_t node, const char* address) {
 void cmapsim_leave_node(uint32_t node) {
   host_requiring_body(__func__)->leave_node(node);
 }
+void cmapsim_use_cluster(uint32_t nodes, uint32_t local_node) {
+  host_requiring_body(__func__)->use_cluster(nodes, local_node);
+}
+void cmapsim_load_config(const char* path, uint32_t local_node) {
+  host_requiring_body(__func__)->load_config(path, local_node);
+}
+void cmapsim_leave_nodes(const uint32_t* nodes, size_t count) {
+  host_requiring_body(__func__)->leave_nodes(nodes, count);
+}
+void cmapsim_restart_node(uint32_t node) { host_requiring_body(__func__)->restart_node(node); }
+void cmapsim_partition(const uint32_t* nodes, size_t count) {
+  host_requiring_body(__func__)->partition(nodes, count);
+}
+void cmapsim_heal(void) { host_requiring_body(__func__)->heal(); }
+const uint32_t* cmapsim_members(size_t* count) {
+  return host_requiring_body(__func__)->members(count);
+}
+int cmapsim_peer_join(uint32_t node, const char* group, size_t group_size) {
+  return host_requiring_body(__func__)->peer_join(node, group, group_size);
+}
+void cmapsim_peer_send(int peer, const void* data, size_t size) {
+  host_requiring_body(__func__)->peer_send(peer, data, size);
+}
+void cmapsim_peer_leave(int peer) { host_requiring_body(__func__)->peer_leave(peer); }
+const struct cmapsim_message* cmapsim_peer_received(int peer, size_t* count) {
+  return host_requiring_body(__func__)->peer_received(peer, count);
+}
 int cmapsim_is_real_corosync(void) {
   return g_host->is_real_corosync();
 }
 
-/* The program's own references to libcmap resolve as these do, whichever library interposes them.
- * They are weak, because a test program need not link libcmap. */
-/* clang-format off */
-#define TYPED_FUNCTIONS(X, verb) \
-  X(verb##_int8) X(verb##_uint8) X(verb##_int16) X(verb##_uint16) X(verb##_int32) X(verb##_uint32) \
-  X(verb##_int64) X(verb##_uint64) X(verb##_float) X(verb##_double) X(verb##_string) X(verb)
-#define LIBCMAP_FUNCTIONS(X) \
-  X(initialize) X(initialize_map) X(finalize) X(fd_get) X(dispatch) X(context_get) X(context_set) \
-  X(delete) X(inc) X(dec) X(iter_init) X(iter_next) X(iter_finalize) X(track_add) X(track_delete) \
-  TYPED_FUNCTIONS(X, get) TYPED_FUNCTIONS(X, set)
-/* clang-format on */
-#define DECLARE(name) __attribute__((weak)) void cmap_##name(void);
-LIBCMAP_FUNCTIONS(DECLARE)
+/* The program's own references to corosync's libraries resolve as these do, whichever library
+ * interposes them. They are weak, because a test program need not link those libraries. */
+#define WRAPPED(name, ...) __attribute__((weak)) void name(void);
+#include "sim/runtime/functions/functions.inc"
 
 const char* cmapsim_function_name(void (*function)(void)) {
   if (function == NULL) return NULL;
-#define COMPARE(name) \
-  if (function == cmap_##name) return "cmap_" #name;
-  LIBCMAP_FUNCTIONS(COMPARE)
+#define WRAPPED(name, ...) \
+  if (function == name) return #name;
+#include "sim/runtime/functions/functions.inc"
   return NULL;
 }

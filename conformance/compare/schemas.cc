@@ -95,6 +95,11 @@ Json SchemaOf(const form::Jump&) {
 }
 Json SchemaOf(const form::Key&) { return Ref("key"); }
 Json SchemaOf(const form::Name&) { return kText; }
+Json SchemaOf(const form::Bytes&) { return {{"type", {"string", "number", "boolean"}}}; }
+Json SchemaOf(const form::Partitions&) {
+  const Json ids = ArrayOf(Integer(1, UINT32_MAX));
+  return AnyOf({ArrayOf(ids), ids});
+}
 Json SchemaOf(const form::Pattern&) {
   return WithDescription({{"type", "string"}, {"pattern", "^[ -~]{1,255}$"}},
                          "A shell pattern for the key of the call, such as nodelist.*.");
@@ -343,6 +348,13 @@ std::string PlanSchema() {
        {"transport",
         WithDescription({{"enum", {"shm", "socket"}}}, "libqb's transport; shm by default.")},
        {"corosync", WithDescription(ReleaseSchema(), "The corosync version to simulate.")},
+       {"cluster",
+        Object({{"nodes", WithDescription(Integer(1, kMaxClusterNodes),
+                                          "The number of nodes, whose ids count from 1.")},
+                {"config", WithDescription(kText, "The text of a corosync.conf.")},
+                {"local_node", WithDescription(Integer(1, UINT32_MAX),
+                                               "The id of the node on which the program runs.")}},
+               {})},
        {"horizon", WithDescription(Ref("duration"),
                                    "The limit on virtual time. A run that is still waiting when it "
                                    "expires is reported as a stall.")},

@@ -36,7 +36,7 @@ cc_library(
     textual_hdrs = glob(["**/*.inc"]) + ["system_call_names.inc"],
     deps = [
         "//sim/injection/counted",
-        "//sim/runtime/calls:functions",
+        "//sim/runtime/functions",
         "//sim/service/server",
         "@system//:dw",
     ],

@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "sim/injection/own_calls.h"
+#include "sim/plan/library_functions.h"
 #include "sim/plan/occurrences.h"
 
 namespace cmapsim {
@@ -106,7 +107,7 @@ void Injector::RecordInjection(size_t index, int64_t occurrence, Nanos now_ns) {
   const bool is_own = row.OfCall() && row.meaning != FaultMeaning::kDelays && IsOwnCallOfLibcmap();
   TraceWriter& line = trace_.BeginLine(now_ns, '*');
   line.Int(static_cast<int64_t>(index)).Word(names_[index]).Field("nth", occurrence);
-  if (row.OfLibcmap()) line.Field("function", FunctionOf(plan_->faults[index].function));
+  if (row.OfLibcmap()) line.Field("function", NameOf(plan_->faults[index].function));
   if (is_own) line.Field("caller", "libcmap");
   line.End();
   if (on_injection_ != nullptr) on_injection_();
@@ -177,7 +178,7 @@ InjectedFaults Injector::Take(LibcCall call, Nanos now_ns,
   return injected;
 }
 
-InjectedFaults Injector::TakeLibcmapCall(Op function, const char* key, Nanos now_ns) {
+InjectedFaults Injector::TakeLibcmapCall(LibraryFunction function, const char* key, Nanos now_ns) {
   InjectedFaults injected;
   for (auto one = libcmap_faults_.rbegin(); one != libcmap_faults_.rend(); ++one) {
     const Fault& fault = plan_->faults[one->index];

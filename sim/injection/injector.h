@@ -100,7 +100,8 @@ class Injector {
                                     const std::function<bool(int signal)>& ignores = {});
   // Counts a program's call of libcmap, and returns its faults. `key` may be null. Of several
   // errors or signals the last one in the plan is injected, and delays add up.
-  [[nodiscard]] InjectedFaults TakeLibcmapCall(Op function, const char* key, Nanos now_ns);
+  [[nodiscard]] InjectedFaults TakeLibcmapCall(LibraryFunction function, const char* key,
+                                               Nanos now_ns);
   [[nodiscard]] bool has_libcmap_faults() const { return !libcmap_faults_.empty(); }
   // Lets TakeLibcmapCall count in memory that processes share. It has one number for each fault.
   void ShareLibcmapCounts(std::span<uint32_t> counts) { shared_counts_ = counts; }

@@ -15,7 +15,10 @@ cc_component(
         "host_calls.cc",
     ],
     without = ["plan_generators.cc"],
-    deps = ["//sim/plan/trace"],
+    deps = [
+        "//sim/plan/trace",
+        "//sim/runtime/functions",
+    ],
 )
 
 cc_library(

@@ -144,8 +144,8 @@ struct FaultRow {
   [[nodiscard]] bool OfHost() const {
     return counts == FaultCounts::kCalls || counts == FaultCounts::kReadings || OfLibcmap();
   }
-  // Whether the fault hits a program's call of libcmap. Only users write such faults: no search
-  // generates them.
+  // Whether the fault hits a program's call of libcmap, or of another library of corosync. Only
+  // users write such faults: no search generates them.
   [[nodiscard]] bool OfLibcmap() const { return counts == FaultCounts::kLibcmapCalls; }
   // Whether a client never meets this fault if service and kernel are correct.
   [[nodiscard]] bool Lies() const { return meaning == FaultMeaning::kLies; }
@@ -175,6 +175,9 @@ using ProgramName = std::array<char, 32>;
          std::string_view("._+-").find(c) != std::string_view::npos;
 }
 
+// A function of one of corosync's libraries: an index into the table of library_functions.h.
+enum class LibraryFunction : uint8_t {};
+
 // A glob for the names of keys (sim/core/match/glob.h), and zeros after it.
 using KeyPattern = std::array<char, 256>;
 
@@ -201,7 +204,7 @@ struct Fault {
   bool optional = false;  // a run or a test does not fail if the fault is never injected
 
   // For rows that are OfLibcmap: the calls that count. An empty `key` matches all of them.
-  Op function = Op::kInitialize;
+  LibraryFunction function = {};
   KeyPattern key = {};
 
   bool operator==(const Fault&) const = default;

@@ -58,7 +58,7 @@ enum class OpEffect : uint8_t {
   kTasks,
   kHandlers,   // installs a handler of signals
   kOfOthers,   // comes to the client from elsewhere: signals, input
-  kOfCluster,  // changes keys of the service, or holds it up, as no client can
+  kOfCluster,  // changes the cluster or the service as no client of CMAP can
   kOfProcess,  // what the client's process does beside its use of the library
 };
 
@@ -75,6 +75,8 @@ inline constexpr uint8_t kNoTraits = 0;
 inline constexpr uint8_t kOfLibrary = 1;     // a function of the library: "cmap_" and the name
 inline constexpr uint8_t kOnConnection = 2;  // takes the handle of a connection
 inline constexpr uint8_t kByPeerToo = 4;     // another client of the service may take the step
+inline constexpr uint8_t kNeedsDaemons = 8;  // the simulated service cannot take the step
+inline constexpr uint8_t kOfGroupPeer = 16;  // a process in a CPG group takes the step
 }  // namespace op_trait
 
 // The description of one operation: a row of operations.inc.
@@ -90,7 +92,9 @@ struct OperationRow {
 // In the order of the enumerators.
 inline constexpr auto kOperations = [] {
   using op_trait::kByPeerToo;
+  using op_trait::kNeedsDaemons;
   using op_trait::kNoTraits;
+  using op_trait::kOfGroupPeer;
   using op_trait::kOfLibrary;
   using op_trait::kOnConnection;
   return std::to_array<OperationRow>({
@@ -133,6 +137,12 @@ inline constexpr auto kOperations = [] {
 // Whether another client of the service may take this step (by: peer).
 [[nodiscard]] constexpr bool PeerMay(Op op) {
   return (RowOf(op).traits & op_trait::kByPeerToo) != 0;
+}
+[[nodiscard]] constexpr bool NeedsDaemons(Op op) {
+  return (RowOf(op).traits & op_trait::kNeedsDaemons) != 0;
+}
+[[nodiscard]] constexpr bool IsOfGroupPeer(Op op) {
+  return (RowOf(op).traits & op_trait::kOfGroupPeer) != 0;
 }
 [[nodiscard]] constexpr bool MakesConnection(Op op) { return EffectOf(op) == OpEffect::kConnects; }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <set>
 
 namespace cmapsim {
 inline namespace plan {
@@ -90,6 +91,34 @@ bool IsOnlySimulated(const Plan& plan) {
   if (plan.keys && std::ranges::any_of(*plan.keys, is_statistic)) return true;
   return std::ranges::any_of(StepsById(plan),
                              [](const Step* step) { return IsOnlySimulated(*step); });
+}
+
+std::string PartThatNeedsDaemons(const Plan& plan) {
+  if (plan.cluster != PlannedCluster()) return "`cluster`";
+  for (const Step* const step : StepsById(plan)) {
+    if (NeedsDaemons(step->op))
+      return "step " + std::to_string(step->id) + " (" + std::string(OpName(step->op)) + ")";
+  }
+  return {};
+}
+
+std::vector<uint32_t> NodesNamedBy(const Step& step) {
+  std::vector<uint32_t> ids(step.node != 0 ? 1 : 0, step.node);
+  for (const std::vector<uint32_t>& nodes : step.partitions)
+    ids.insert(ids.end(), nodes.begin(), nodes.end());
+  return ids;
+}
+
+std::string ProblemOfPartitions(const Partitions& partitions) {
+  if (partitions.empty()) return "there are no partitions; expected at least one";
+  std::set<uint32_t> named;
+  for (const std::vector<uint32_t>& nodes : partitions) {
+    if (nodes.empty()) return "a partition is empty; expected one or more node ids, counted from 1";
+    for (const uint32_t node : nodes) {
+      if (!named.insert(node).second) return "node " + std::to_string(node) + " is listed twice";
+    }
+  }
+  return {};
 }
 
 bool FitsTypedSetter(ValueType type, const Value& value) {

@@ -99,6 +99,9 @@ inline constexpr int32_t kMaxPeer = 10'000;
 inline constexpr uint32_t kMaxId = UINT32_MAX - 1;  // of a user or a group
 inline constexpr size_t kMaxProcessName = 15;       // the kernel keeps no more
 inline constexpr size_t kMaxAddress = 200;
+inline constexpr uint32_t kMaxClusterNodes = 64;
+inline constexpr size_t kMaxGroupName = 128;  // CPG_MAX_NAME_LENGTH
+inline constexpr size_t kMaxMessageSize = 4 << 20;
 inline constexpr size_t kMaxKeySize = 4096;
 inline constexpr uint32_t kMaxBufferSize = 16 << 20;
 inline constexpr Nanos kMaxClockReading = kSecond;
@@ -108,6 +111,9 @@ inline constexpr Nanos kDefaultHorizon = kHour;
 inline constexpr int kFirstFreeDescriptor = 1500;
 
 struct Step;
+
+// The ids of the nodes in each partition of a cluster.
+using Partitions = std::vector<std::vector<uint32_t>>;
 
 // An initial key, which the service has when it starts, or a key that a reload sets.
 struct FirstKey {
@@ -174,15 +180,17 @@ struct Step {
   uint32_t group = 0;
 
   // For steps of others.
-  int32_t peer = 0;      // by: peer: which one; peer 0 is always connected
+  int32_t peer = 0;      // by: peer, or a process in a CPG group: which one
   int32_t map = kIcmap;  // by: service: the map that it changes
   // initialize: the name of the peer's process; member: the node's address. Empty = not given.
   std::string name;
-  uint32_t node = 0;           // member: its id
+  uint32_t node = 0;           // member, reset, join_group: its id
   bool joined = true;          // member: false = it left
   std::vector<FirstKey> keys;  // reload: new and changed keys of the configuration
   // reload: keys that are deleted. "nodelist.node.1." deletes all keys that begin with it.
   std::vector<std::string> deleted;
+  Partitions partitions;  // cut
+  std::string bytes;      // join_group: the group's name; say: the message
 
   bool optional = false;  // `run` does not fail if the step is never taken
 
@@ -223,11 +231,20 @@ struct Schedule {
   bool operator==(const Schedule&) const = default;
 };
 
+// The cluster in which a program runs. Without `nodes` and `config`, it is that of the command line.
+struct PlannedCluster {
+  uint32_t nodes = 0;       // their ids count from 1
+  std::string config;       // the text of a corosync.conf
+  uint32_t local_node = 0;  // the id of the program's node; 0: the first in the nodelist
+  bool operator==(const PlannedCluster&) const = default;
+};
+
 struct Plan {
   uint64_t seed = 0;
   Transport transport = Transport::kShm;
   // What the simulated service is like. A real daemon stays what it is.
   CorosyncRelease corosync = kUsualRelease;
+  PlannedCluster cluster;
   // The initial keys. Nothing = those of a fresh single-node corosync. Statistics in this list are
   // added to the fresh statistics.
   std::optional<std::vector<FirstKey>> keys;
@@ -265,6 +282,17 @@ struct Plan {
 // such as `by: service`. Others cannot be judged there, such as peers that come and go.
 [[nodiscard]] bool IsOnlySimulated(const Plan& plan);
 [[nodiscard]] bool IsOnlySimulated(const Step& step);
+
+// The first part of the plan that the simulated service cannot run, such as "step 2 (cut)". Empty:
+// there is none.
+[[nodiscard]] std::string PartThatNeedsDaemons(const Plan& plan);
+// The ids in the step's fields `node` and `nodes`.
+[[nodiscard]] std::vector<uint32_t> NodesNamedBy(const Step& step);
+[[nodiscard]] inline bool StartsNode(const Step& step) {
+  return step.op == Op::kReset || (step.op == Op::kMember && step.joined);
+}
+// Explains why these are no valid partitions. Empty: they are valid.
+[[nodiscard]] std::string ProblemOfPartitions(const Partitions& partitions);
 
 // As a first key, it has a real corosync started with the transport udpu, and so without knet.
 [[nodiscard]] const FirstKey& KeyOfUdpu();

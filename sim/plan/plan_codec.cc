@@ -6,6 +6,8 @@
 #include <type_traits>
 #include <utility>
 
+#include "sim/plan/library_functions.h"
+
 // The format is a magic number and the plan. A struct is a set of bits, followed by members. Each
 // bit says whether a member differs from its default, and only those are written. So most steps
 // take a few bytes. Integers are native, and counts and lengths are uint32.
@@ -52,12 +54,12 @@ auto MembersOf(Is<Step> auto& step) {
   auto& [op, by, after_ns, connection, raw_handle, tracker, raw_track, iterator, raw_iterator, key,
          value, buffer_size, value_len, null_value_len, null_type, track, null_notify, null_output,
          mode, context, duration_ns, action, on_callback, task, signal, restart, user, group, peer,
-         map, name, node, joined, keys, deleted, optional, id] = step;
+         map, name, node, joined, keys, deleted, partitions, bytes, optional, id] = step;
   return std::tie(op, by, after_ns, connection, raw_handle, tracker, raw_track, iterator,
                   raw_iterator, key, value, buffer_size, value_len, null_value_len, null_type,
                   track, null_notify, null_output, mode, context, duration_ns, action, on_callback,
                   task, signal, restart, peer, map, name, node, joined, keys, deleted, user, group,
-                  optional);
+                  optional, partitions, bytes);
 }
 auto MembersOf(Is<Task> auto& task) {
   auto& [number, steps] = task;
@@ -71,11 +73,16 @@ auto MembersOf(Is<Schedule> auto& schedule) {
   auto& [one_in, switches, at_copies] = schedule;
   return std::tie(one_in, switches, at_copies);
 }
+auto MembersOf(Is<PlannedCluster> auto& cluster) {
+  auto& [nodes, config, local_node] = cluster;
+  return std::tie(nodes, config, local_node);
+}
 auto MembersOf(Is<Plan> auto& plan) {
-  auto& [seed, transport, corosync, keys, added_keys, removed_keys, faults, steps, tasks, schedule,
-         horizon_ns, clock_reading_ns, clock_jumps, watch_process, generated] = plan;
+  auto& [seed, transport, corosync, cluster, keys, added_keys, removed_keys, faults, steps, tasks,
+         schedule, horizon_ns, clock_reading_ns, clock_jumps, watch_process, generated] = plan;
   return std::tie(seed, transport, keys, added_keys, faults, steps, tasks, schedule, horizon_ns,
-                  clock_reading_ns, corosync, clock_jumps, removed_keys, watch_process, generated);
+                  clock_reading_ns, corosync, clock_jumps, removed_keys, watch_process, generated,
+                  cluster);
 }
 
 // Calls `use(bit, member, default)` for each member.
@@ -140,6 +147,9 @@ bool IsKnown(CorosyncRelease release) {
   return static_cast<size_t>(release) < ReleaseTable().size();
 }
 bool IsKnown(FaultKind kind) { return static_cast<size_t>(kind) < kFaultKindCount; }
+bool IsKnown(LibraryFunction function) {
+  return static_cast<size_t>(function) < std::size(kLibraryFunctionNames);
+}
 bool IsKnown(LibcCall call) { return call <= LibcCall::kCount; }
 bool IsKnown(ValueType) { return true; }  // clients may pass any number
 

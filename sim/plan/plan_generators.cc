@@ -1,5 +1,6 @@
 #include "sim/plan/plan_generators.h"
 
+#include "sim/plan/library_functions.h"
 #include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -37,6 +38,12 @@ Nanos Generate(form::Timeout) {
 Nanos Generate(form::Jump) { return *gen::inRange<Nanos>(1, kDay) * *gen::element<Nanos>(1, -1); }
 std::string Generate(form::Key) { return *GenKey(); }
 std::string Generate(form::Name form) { return (*GenKey()).substr(0, form.longest); }
+std::string Generate(form::Bytes form) {
+  return (*GenKey() + *gen::element(std::string(), std::string(1, '\0'))).substr(0, form.longest);
+}
+Partitions Generate(form::Partitions) {
+  return *gen::element(Partitions{{2}}, Partitions{{UINT32_MAX}, {3, 1}});
+}
 KeyPattern Generate(form::Pattern) {
   return *gen::element(KeyPattern{'*'}, KeyPattern{'a', '.', '[', 'b', ']'},
                        KeyPattern{'\'', ' ', '\\', '?'});
@@ -122,8 +129,7 @@ Gen<Fault> GenFault() {
       if (IsOptional(field) && *gen::arbitrary<bool>()) continue;
       if (RowOf(fault.kind).Takes(field)) VisitField(field, fault, GenerateMember());
     }
-    if ((FieldsOf(fault.function, Actor::kClient).takes & Bit(StepField::kKey)) == 0)
-      fault.key = {};
+    if (!TakesKey(fault.function)) fault.key = {};
     if (fault.kind == FaultKind::kLibcmapError) fault.number = std::max(fault.number, 2);
     return fault;
   });
@@ -222,6 +228,8 @@ Gen<Plan> GenPlan() {
     if (*gen::arbitrary<bool>()) {
       plan.clock_reading_ns = *gen::inRange<Nanos>(0, kMaxClockReading + 1);
     }
+    plan.cluster = *gen::element(PlannedCluster(), PlannedCluster{3, "", 2},
+                                 PlannedCluster{0, "totem {\n  name: 'a\\b'\n}\n", 0});
     plan.clock_jumps = *gen::arbitrary<bool>();
     plan.watch_process = *gen::arbitrary<bool>();
     plan.generated = *gen::arbitrary<bool>();

@@ -63,7 +63,15 @@ CMAPSIM_FIELD(kGroup, "group", step.group, Number(0U, kMaxId), step.group != 0,
     "The effective group id with which the client connects.")
 CMAPSIM_FIELD(kName, "name", step.name, Name{kMaxProcessName}, !step.name.empty(),
     "The process name of the peer.")
+CMAPSIM_FIELD(kProcess, "process", step.peer, Number(0, kMaxPeer), step.peer != 0,
+    "The number of the process in a CPG group; 0 by default.")
 CMAPSIM_FIELD(kNode, "node", step.node, Number(1U, UINT32_MAX), true, "")
+CMAPSIM_FIELD(kNodes, "nodes", step.partitions, Partitions(), true,
+    "The node ids of each partition, such as [[2], [1, 3]]. Omitted nodes form one more partition.")
+CMAPSIM_FIELD(kCpgGroup, "cpg_group", step.bytes, Bytes{kMaxGroupName}, true,
+    "The name of a CPG group. \\xNN stands for one byte.")
+CMAPSIM_FIELD(kMessage, "message", step.bytes, Bytes{kMaxMessageSize}, true,
+    "A CPG message. \\xNN stands for one byte.")
 CMAPSIM_FIELD(kStatus, "status", step.joined, Joined(), true, "")
 CMAPSIM_FIELD(kAddress, "address", step.name, Name{kMaxAddress}, !step.name.empty(),
     "The address of the node.")

@@ -44,7 +44,7 @@ cc_library(
     alwayslink = 1,
 )
 
-# Wraps a process's calls of libcmap. Its definitions come before libcmap's own.
+# Wraps a process's calls of corosync's libraries. Its definitions come before their own.
 cc_library(
     name = "program_calls",
     srcs = [

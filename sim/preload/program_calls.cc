@@ -1,6 +1,6 @@
 // Binds the wrapper of library calls (sim/runtime/calls/wrapper.h) to the processes of a world.
 //
-// The definitions below come before libcmap's in the dynamic linker's order, and call libcmap's.
+// The definitions below come before the libraries' in the dynamic linker's order, and call those.
 // Calls through pointers from dlsym(3), as Python makes them, come here too (program_symbols.cc).
 //
 // For the faults `libcmap.call.*`, even a delay of 0 and an ignored signal count as injected.
@@ -107,6 +107,7 @@ class WorldWrapper final : public CallWrapper {
     if (!InWorld()) return {};
     if (call.function.op == Op::kTrackAdd) TheProgram().tracks = true;
     if (call.function.op == Op::kDispatch) TheProgram().dispatches = true;
+    if (call.is_of_client) RunningThread().awaits_reply = !call.function.dispatches;
     AtEntry entry = {.work = RunningThread().work};
     if (call.function.Connects() || call.injected != 0) return entry;
     entry.closed = handles().FindClosed(call.used());
@@ -121,7 +122,12 @@ class WorldWrapper final : public CallWrapper {
     if (entry.misuse) has_misuse_ = result == CS_ERR_BAD_HANDLE;
     if (result == CS_OK) CountConnections(call);
     if (result == CS_ERR_BAD_HANDLE) NoteWrongHandle(call, entry);
-    if (call.is_of_client) CountFailedCallAsBusy(call, result, entry.work);
+    if (call.is_of_client) RunningThread().awaits_reply = false;
+    if (call.is_of_client && call.function.op) CountFailedCallAsBusy(call, result, entry.work);
+  }
+
+  [[nodiscard]] bool IsLocalNode(uint32_t id) const override {
+    return MachineAt(RunningThread().node).id == id;
   }
 
  private:
@@ -129,9 +135,10 @@ class WorldWrapper final : public CallWrapper {
   // and a dispatching thread may outlive its connection.
   [[nodiscard]] bool IsMisuse(const LibraryCall& call) const {
     const HandleId connection = call.used().OfConnection();
-    if (connection.connection == 0 || TheProgram().injections > 0) return false;
+    if (!call.function.op || connection.connection == 0 || TheProgram().injections > 0)
+      return false;
     return !handles().Knows(connection) ||
-           (SendsRequest(call.function.op) && handles().FindClosed(connection));
+           (SendsRequest(*call.function.op) && handles().FindClosed(connection));
   }
 
   void NoteWrongHandle(const LibraryCall& call, const AtEntry& entry) {
@@ -175,9 +182,14 @@ class WorldWrapper final : public CallWrapper {
     line.End();
     RunningThread().keeps_turn = false;
   }
-  int BeginFaults(Op function, const char* key) override { return BeginLibcmapCall(function, key); }
+  int BeginFaults(LibraryFunction function, const char* key) override {
+    return BeginLibcmapCall(function, key);
+  }
   void EndFaults() override { EndLibcmapCall(); }
   int& SignalOfCall() override { return RunningThread().raises_in_libcmap; }
+  void OnJumpOutOf(const WrappedFunction& /*function*/) override {
+    if (InWorld()) RunningThread().awaits_reply = false;
+  }
 
   bool has_misuse_ = false;
   bool has_used_closed_ = false;
@@ -195,23 +207,23 @@ void* FindInModuleOf(const void* address, const char* name) {
   if (dladdr(address, &module) == 0) return nullptr;
   void* const handle = dlopen(module.dli_fname, RTLD_LAZY | RTLD_NOLOAD);
   void* const found = handle == nullptr ? nullptr : dlsym(handle, name);
-  // If dlsym returned this library's wrapper, FunctionsFromDlsym has libcmap's own function.
+  // If dlsym returned this library's wrapper, FunctionsFromDlsym has the real function.
   const auto at = FunctionsFromDlsym().find(name);
   return at == FunctionsFromDlsym().end() ? found : at->second;
 }
 
 }  // namespace
 
-// If libcmap was loaded with RTLD_LOCAL, it can only be found through
-// a function of libcmap that the program has looked up, or through the module of the caller. The
-// first one comes first: where libcmap ends one function by a jump to another, the caller seems to
-// be this library.
+// If a library was loaded with RTLD_LOCAL, it can only be found through one of its functions that
+// the program has looked up, or through the module of the caller. The former comes first: where a
+// library ends one function by a jump to another, the caller seems to be this library.
 void* FindFunction(const char* name, void* caller) {
   if (void* const next = dlsym(RTLD_NEXT, name)) return next;
   if (const auto at = FunctionsFromDlsym().find(name); at != FunctionsFromDlsym().end())
     return at->second;
-  if (!FunctionsFromDlsym().empty())
-    return FindInModuleOf(FunctionsFromDlsym().begin()->second, name);
+  for (const auto& [known, address] : FunctionsFromDlsym()) {
+    if (void* const found = FindInModuleOf(address, name)) return found;
+  }
   return FindInModuleOf(caller, name);
 }
 
@@ -225,19 +237,19 @@ CallWrapper& runtime::TheCallWrapper() { return InstanceOf<WorldWrapper>(); }
 
 }  // namespace cmapsim
 
-using namespace cmapsim;  // NOLINT(google-build-using-namespace): libcmap's names follow
+using namespace cmapsim;  // NOLINT(google-build-using-namespace): corosync's names follow
 
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
-#define WRAPPED(function, op, effect, kind, parameters, ...)                         \
-  CMAPSIM_DEFINE(function, parameters) {                                             \
-    static const auto real = reinterpret_cast<decltype(&::function)>(                \
-        FindFunction(#function, __builtin_return_address(0)));                       \
-    if (real == nullptr) return CS_ERR_LIBRARY;                                      \
-    if (!WorldWrapper::Observes(kWrapped<Op::op>)) return real parameters;           \
-    const cs_error_t result =                                                        \
-        CMAPSIM_WRAP(InstanceOf<WorldWrapper>(), real, op, parameters, __VA_ARGS__); \
-    if (result == CS_OK) OnSuccess parameters;                                       \
-    return result;                                                                   \
+#define WRAPPED(function, effect, kind, parameters, ...)                                   \
+  CMAPSIM_DEFINE(function, parameters) {                                                   \
+    static const auto real = reinterpret_cast<decltype(&::function)>(                      \
+        FindFunction(#function, __builtin_return_address(0)));                             \
+    if (real == nullptr) return CS_ERR_LIBRARY;                                            \
+    if (!WorldWrapper::Observes(CMAPSIM_WRAPPED(function))) return real parameters;        \
+    const cs_error_t result =                                                              \
+        CMAPSIM_WRAP(InstanceOf<WorldWrapper>(), real, function, parameters, __VA_ARGS__); \
+    if (result == CS_OK) OnSuccess parameters;                                             \
+    return result;                                                                         \
   }
-#include "sim/runtime/calls/functions.inc"
+#include "sim/runtime/functions/functions.inc"
 // NOLINTEND(bugprone-macro-parentheses)

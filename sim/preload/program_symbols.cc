@@ -1,13 +1,16 @@
-// Programs that look up libcmap's functions themselves, as Python's ctypes does, get functions that
-// write a trace (program_calls.cc).
+// Programs that look up corosync's functions themselves, as Python's ctypes does, get functions
+// that write a trace (program_calls.cc).
 //
 // The result of dlsym(3) depends on its caller, which it finds by the return address. So this dlsym
 // jumps to the C library's, with the stack as the caller left it.
 #include <dlfcn.h>
 
-#include <cstring>
+#include <optional>
+#include <string_view>
 
+#include "sim/core/text.h"
 #include "sim/preload/program_calls.h"
+#include "sim/runtime/calls/functions.h"
 
 extern "C" {
 __attribute__((visibility("hidden"))) void* (*cmapsim_real_dlsym)(void*, const char*) = nullptr;
@@ -42,11 +45,14 @@ void* cmapsim_own_symbol(void* handle, const char* name) {
     cmapsim_real_dlsym = reinterpret_cast<decltype(cmapsim_real_dlsym)>(real);
   }
   const bool special = handle == RTLD_DEFAULT || handle == RTLD_NEXT;
-  if (special || name == nullptr || std::strncmp(name, "cmap_", 5) != 0) return nullptr;
+  const auto library = special || name == nullptr ? std::nullopt : cmapsim::LibraryOf(name);
+  if (!library) return nullptr;
   void* const function = cmapsim_real_dlsym(handle, name);
   Dl_info module = {};
   if (function == nullptr || dladdr(function, &module) == 0) return nullptr;
-  if (std::strstr(module.dli_fname, "/libcmap.so") == nullptr) return nullptr;
+  const std::string_view file = cmapsim::FileOf(*library);
+  const std::string_view without_version = file.substr(0, file.rfind('.'));
+  if (!cmapsim::BaseNameOf(module.dli_fname).starts_with(without_version)) return nullptr;
   void* const own = cmapsim_real_dlsym(RTLD_DEFAULT, name);
   if (own == nullptr || own == function) return nullptr;
   cmapsim::RememberFunction(name, function);

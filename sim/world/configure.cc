@@ -13,6 +13,7 @@
 #include "sim/world/files/layer_files.h"
 #include "sim/world/files/mounts.h"
 #include "sim/world/init/service/corosync_state.h"
+#include "sim/world/init/service/listed_machine.h"
 
 namespace cmapsim {
 inline namespace world {
@@ -48,15 +49,7 @@ ErrorOr<void> PutCorosync(const CorosyncSetup& setup, const std::string& directo
   state.libraries = setup.build.libraries;
   state.shim = setup.shim;
   for (const ListedNode& node : setup.nodes) {
-    const auto index = static_cast<size_t>(memory.nodes.count++);
-    Machine& machine = memory.nodes.all.at(index);
-    CopyTruncated(node.name, machine.name);
-    machine.id = node.id;
-    machine.addresses = std::min(static_cast<int>(node.addresses.size()), kMostAddresses);
-    for (size_t i = 0; i < static_cast<size_t>(machine.addresses); ++i) {
-      machine.ips[i] = node.addresses[i].ip;
-      CopyTruncated(node.addresses[i].name, machine.names[i]);
-    }
+    const auto index = static_cast<size_t>(AddMachine(node, memory.nodes));
     std::filesystem::path file = directory + "/" + std::to_string(index) + kConfigurationPath;
     if (auto written = WriteFile(file, setup.FileOf(index)); !written) return written;
     if (auto written = WriteFile(file.replace_filename("authkey"), AuthKey()); !written)

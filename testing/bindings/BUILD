@@ -22,6 +22,7 @@ cc_binary(
     ],
     linkshared = 1,
     deps = [
+        "//sim/runtime/functions",
         "//sim/world/nesting",
         "//testing/include:headers",
         "//testing/unit:host_table",

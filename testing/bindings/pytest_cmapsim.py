@@ -21,7 +21,7 @@ from ctypes import c_char_p, c_int, c_int64, c_size_t, c_uint32, c_void_p
 from dataclasses import dataclass, field
 from json import dumps, loads  # a test may patch the module
 from pathlib import Path
-from typing import Any, Callable, Iterator, Mapping, Optional
+from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Optional
 
 import pytest
 from _pytest.junitxml import xml_key
@@ -54,6 +54,48 @@ def _nanoseconds(seconds: float) -> c_int64:
     return c_int64(round(seconds * 1e9))
 
 
+def _node_list(nodes: Iterable[int]) -> tuple[Any, c_size_t]:
+    ids = list(nodes)
+    return (c_uint32 * len(ids))(*ids), c_size_t(len(ids))
+
+
+def _returned_list(name: str, element: Any, *arguments: Any) -> list[Any]:
+    count = c_size_t()
+    return _call(name, *arguments, ctypes.byref(count), returns=ctypes.POINTER(element))[: count.value]
+
+
+def _bytes(data: "bytes | str") -> tuple[bytes, c_size_t]:
+    encoded = data.encode() if isinstance(data, str) else bytes(memoryview(data))
+    return encoded, c_size_t(len(encoded))
+
+
+class _Message(ctypes.Structure):
+    _fields_ = [("node", c_uint32), ("pid", c_uint32), ("data", c_void_p), ("size", c_size_t)]
+
+
+class Message(NamedTuple):
+    node: int
+    pid: int
+    data: bytes
+
+
+class Peer:
+    """A process in a CPG group; see cmapsim_peer_join."""
+
+    def __init__(self, node: int, group: "bytes | str") -> None:
+        self._number: int = _call("peer_join", c_uint32(node), *_bytes(group), returns=c_int)
+
+    def send(self, data: "bytes | str") -> None:
+        _call("peer_send", self._number, *_bytes(data))
+
+    def leave(self) -> None:
+        _call("peer_leave", self._number)
+
+    def received(self) -> list[Message]:
+        messages = _returned_list("peer_received", _Message, self._number)
+        return [Message(each.node, each.pid, ctypes.string_at(each.data, each.size)) for each in messages]
+
+
 class Simulator:
     """The functions of cmapsim/test.h, which describes them. Durations are in seconds."""
 
@@ -84,6 +126,33 @@ class Simulator:
 
     def leave_node(self, node: int) -> None:
         _call("leave_node", c_uint32(node))
+
+    def leave_nodes(self, nodes: Iterable[int]) -> None:
+        _call("leave_nodes", *_node_list(nodes))
+
+    def restart_node(self, node: int) -> None:
+        _call("restart_node", c_uint32(node))
+
+    def use_cluster(self, nodes: int, local_node: int = 0) -> None:
+        _call("use_cluster", c_uint32(nodes), c_uint32(local_node))
+
+    def load_config(self, path: "os.PathLike[str] | str", local_node: int = 0) -> None:
+        _call("load_config", os.fspath(path), c_uint32(local_node))
+
+    def partition(self, partitions: Iterable[Iterable[int]]) -> None:
+        lists = [list(nodes) for nodes in partitions]
+        if any(0 in nodes for nodes in lists):
+            raise ValueError("partition: invalid node id 0; expected 1 or more")
+        _call("partition", *_node_list([node for nodes in lists for node in (0, *nodes)][1:]))
+
+    def heal(self) -> None:
+        _call("heal")
+
+    def members(self) -> list[int]:
+        return _returned_list("members", c_uint32)
+
+    def peer(self, node: int, group: "bytes | str") -> Peer:
+        return Peer(node, group)
 
     def kill(self) -> None:
         _call("kill")
@@ -139,6 +208,9 @@ class Simulator:
         if unknown := [kind for kind in kinds if kind not in _LEAKS]:
             raise ValueError(f"allow_leaks: unknown kind {unknown[0]!r}; expected {', '.join(_LEAKS)}")
         _call("allow_leaks_of", c_int(sum(1 << _LEAKS.index(kind) for kind in set(kinds or _LEAKS))))
+
+    def allow_exit(self, status: int) -> None:
+        _call("allow_exit", c_int(status))
 
     def allow_unreached_faults(self) -> None:
         _call("allow_unreached_faults")
@@ -349,15 +421,17 @@ def _complete_reports(item: pytest.Item, outcome: _Outcome) -> list[pytest.TestR
     for report in outcome.reports:
         if report.failed:
             report.sections.append(("cmapsim", outcome.message))
-    if outcome.end_of_session or (phases and outcome.passed):
+    if outcome.end_of_session or ("teardown" in phases and outcome.passed):
         return outcome.reports
-    if not any(map(_has_raised, outcome.reports)) or "teardown" not in phases:
+    # A test that has passed without its teardown has made an allowed exit.
+    has_exited = outcome.passed and all(each.passed for each in phases.values())
+    if not outcome.passed and (not any(map(_has_raised, outcome.reports)) or "teardown" not in phases):
         # A crash after a failed assertion is an error of the teardown.
         when = "teardown" if any(map(_has_raised, phases.values())) else "call"
         failure = pytest.CallInfo.from_call(lambda: pytest.fail(outcome.message, pytrace=False), when)
         item.stash[xfailed_key] = evaluate_xfail_marks(item)
         phases[when] = item.ihook.pytest_runtest_makereport(item=item, call=failure)
-    for when in ("setup", "teardown"):
+    for when in ("setup", "call", "teardown") if has_exited else ("setup", "teardown"):
         nothing = pytest.CallInfo.from_call(lambda: None, when)
         phases.setdefault(when, pytest.TestReport.from_item_and_call(item, nothing))
     subtests = [each for each in outcome.reports if not _is_of_phase(each)]

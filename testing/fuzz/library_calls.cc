@@ -68,7 +68,7 @@ class FuzzWrapper final : public HostedWrapper {
   // Returns whether the thread kept its turn before the call.
   static bool BeforeLibrary(const LibraryCall& call) {
     RecordWhetherCallerHasCounters(call.return_address);
-    const Op op = call.function.op;
+    const Op op = *call.function.op;
     if (op != Op::kFinalize && op != Op::kTrackDelete)
       ++RunningInput::Current()->tested().call_count;
     RunningInput::Current()->RecordUseOfLibcmap();
@@ -79,7 +79,7 @@ class FuzzWrapper final : public HostedWrapper {
   }
   static void AfterLibrary(const LibraryCall& call, cs_error_t result, bool kept_turn) {
     g_host->tasks().current().keeps_turn = kept_turn;
-    RecordCallAsEvidence(call.function.op, call.arguments, result);
+    RecordCallAsEvidence(*call.function.op, call.arguments, result);
   }
 
  private:
@@ -100,18 +100,21 @@ class FuzzWrapper final : public HostedWrapper {
 };
 
 // NOLINTBEGIN(bugprone-macro-parentheses): types, and lists of names
-#define WRAPPED(function, op, effect, kind, parameters, ...)                           \
-  cs_error_t Wrapped_##function(CMAPSIM_TYPED(function, CMAPSIM_LIST parameters)) {    \
-    if (!InClient()) return g_libcmap.function parameters;                             \
-    return CMAPSIM_WRAP(InstanceOf<FuzzWrapper>(), g_libcmap.function, op, parameters, \
-                        __VA_ARGS__);                                                  \
+// A model stands in for the other libraries (services/connections.h).
+#define WRAPPED(function, effect, kind, parameters, ...)                                     \
+  cs_error_t Wrapped_##function(CMAPSIM_TYPED(function, CMAPSIM_LIST parameters)) {          \
+    if (!InClient()) return g_libcmap.function parameters;                                   \
+    return CMAPSIM_WRAP(InstanceOf<FuzzWrapper>(), g_libcmap.function, function, parameters, \
+                        __VA_ARGS__);                                                        \
   }
-#include "sim/runtime/calls/functions.inc"
+#include "sim/runtime/functions/libcmap.inc"
+#undef WRAPPED
 
 Functions WrappedFunctions() {
 #define WRAPPED(function, ...) {#function, Address(&Wrapped_##function)},
   return {
-#include "sim/runtime/calls/functions.inc"
+#include "sim/runtime/functions/libcmap.inc"
+#undef WRAPPED
   };
 }
 // NOLINTEND(bugprone-macro-parentheses)

@@ -10,11 +10,13 @@
 #include <utility>
 
 #include "sim/injection/counted/world_client.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/plan/review/missed_steps.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/preload/allocator.h"
+#include "sim/preload/guest/service_requests.h"
 #include "sim/runtime/calls/jumps.h"
 #include "sim/runtime/defects/library_defects.h"
 #include "sim/runtime/report/plan_record.h"
@@ -45,18 +47,6 @@ uintptr_t StackEnd(uintptr_t frame) {
   return descriptor > frame ? descriptor : reinterpret_cast<uintptr_t>(__libc_stack_end);
 }
 
-// The duration of a function of cmapsim/test.h, during which other threads may get the turn.
-class TestCall {
- public:
-  TestCall() { SynchronizeTestThread(); }
-  ~TestCall() { SynchronizeTestThread(); }
-  TestCall(const TestCall&) = delete;
-  TestCall& operator=(const TestCall&) = delete;
-
- private:
-  const EngineScope harness_;
-};
-
 // CS_ERR_LIBRARY means that the service has died while it had the request.
 cmapsim_service_state StateInAnswer(std::string_view answer) {
   if (answer == "dead" || answer == "CS_ERR_LIBRARY") return CMAPSIM_DEAD;
@@ -71,9 +61,11 @@ bool HasFault(std::initializer_list<FaultMeaning> meanings) {
   });
 }
 
-bool MayServiceHaveDied() { return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts}); }
-
 }  // namespace
+
+bool Body::MayServiceHaveDied() {
+  return HasFault({FaultMeaning::kKills, FaultMeaning::kRestarts});
+}
 
 Body* Body::Current() { return g_current; }
 
@@ -101,7 +93,7 @@ void Body::Run(void (*body)(void* context), void* context) {
   g_before_jump = [](uintptr_t stack) {
     if (g_current != nullptr && g_current->JumpLeavesBody(stack)) g_current->End("exit longjmp");
   };
-  if (!plan_.text.empty()) reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(plan_.plan));
+  if (plan_ != Plan()) reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(plan_));
   engine_.WithholdFaultsIf([](size_t index, const Fault& fault) {
     return g_current != nullptr && g_current->WithholdsFault(index, fault);
   });
@@ -194,11 +186,13 @@ void Body::Report(cmapsim_kind kind, std::string_view file, int line, std::strin
 
 // The service ------------------------------------------------------------------------------------
 
-std::string Body::SendStep(Step step) {
+std::string Body::SendSteps(std::vector<Step> steps) {
   used_ = true;
-  step.id = static_cast<int32_t>(plan_.plan.steps.size()) + steps_++;
-  reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(step, Now()));
-  return engine_.RequestStep(step);
+  for (Step& step : steps) {
+    step.id = static_cast<int32_t>(plan_.steps.size()) + steps_++;
+    reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(step, Now()));
+  }
+  return steps.size() == 1 ? engine_.RequestStep(steps[0]) : RequestSteps(steps, steps[0].id);
 }
 
 std::string Body::Read(const std::string& key) {
@@ -228,12 +222,12 @@ void Body::AwaitService(const char* function_name) {
   }
 }
 
-std::string Body::SendChange(const char* function_name, const Step& step) {
-  std::string answer = SendStep(step);
+std::string Body::SendChange(const char* function_name, const std::vector<Step>& steps) {
+  std::string answer = SendSteps(steps);
   while (StateInAnswer(answer) == CMAPSIM_STOPPED) {
     AwaitService(function_name);
     // Resend only to a real corosync: the simulated service runs the queued step when it resumes.
-    answer = engine_.HasRealCorosync() ? SendStep(step) : "CS_OK";
+    answer = engine_.HasRealCorosync() ? SendSteps(steps) : "CS_OK";
   }
   if (StateInAnswer(answer) != CMAPSIM_DEAD) return answer;
   if (MayServiceHaveDied()) return "CS_OK";
@@ -249,7 +243,7 @@ void Body::ChangeKey(const char* function_name, const char* name, const Value* v
   if (engine_.HasRealCorosync() && step.map != kIcmap) {
     FailForMisuse(function_name, key + ": statistics cannot be changed with the real corosync");
   }
-  const std::string answer = SendChange(function_name, step);
+  const std::string answer = SendChange(function_name, {step});
   if (answer == "CS_OK" || (answer == "CS_ERR_NOT_EXIST" && MayServiceHaveDied())) return;
   if (answer == "CS_ERR_ACCESS" && engine_.HasRealCorosync()) {
     FailForMisuse(function_name,
@@ -257,17 +251,6 @@ void Body::ChangeKey(const char* function_name, const char* name, const Value* v
   }
   FailForMisuse(function_name,
                 key + ": " + (answer == "CS_ERR_NOT_EXIST" ? "no such key" : answer));
-}
-
-void Body::ChangeCluster(const char* function_name, const Step& step) {
-  const TestCall call;
-  const std::string answer = SendChange(function_name, step);
-  // If corosync rejects the new file, a client sees that in config.reload_status.
-  if (answer == "CS_OK" || (step.op == Op::kReload && answer == "CS_ERR_INVALID_PARAM")) return;
-  if (answer != "CS_ERR_NOT_EXIST") FailForMisuse(function_name, answer);
-  FailForMisuse(function_name,
-                "invalid node id " + std::to_string(step.node) +
-                    "; with the real corosync, use any node in the --config file except the first");
 }
 
 const char* Body::Get(const char* key) {
@@ -308,7 +291,7 @@ void Body::ControlService(ServiceAction action) {
   Step step;
   step.op = Op::kService;
   step.action = action;
-  const std::string answer = SendStep(std::move(step));
+  const std::string answer = SendSteps({step});
   if (answer != "CS_OK") FailForMisuse("cannot control the service", answer);
 }
 
@@ -361,7 +344,7 @@ void Body::ReportUnreached() {
   if (allows_unreached_faults_) return;
   const UntimedCalls unnoticed;
   std::vector<Fault> faults = engine_.Faults();  // the plan's come first
-  const Plan& plan = plan_.plan;
+  const Plan& plan = plan_;
   if (faults.empty() && plan.steps.empty()) return;
   const std::vector<size_t> never = NeverInjected(engine_.Trace(), faults.size());
   std::vector<Fault> unreached;
@@ -401,12 +384,14 @@ void Body::ReportUnreached() {
 
 void Body::UsePlan(const char* function_name, std::string_view text, std::string_view name) {
   const TestCall call;
-  if (plan_.text == text && !text.empty() && !used_) return;  // restarted with this plan
-  if (used_ || !plan_.text.empty() || engine_.HasConnected() || !engine_.IsProcessOfBody()) {
-    FailForMisuse(function_name, "this function can be called only once, at the start of the test");
-  }
   auto plan = ParsePlan(text, name);
   if (!plan) FailForMisuse(function_name, plan.error());
+  const bool has_cluster = plan->cluster != PlannedCluster();
+  if (has_cluster && std::exchange(has_given_cluster_, true) && plan->cluster != plan_.cluster)
+    FailForMisuse(function_name, "the plan has a `cluster`, but the test has already chosen one");
+  if (!has_cluster) plan->cluster = plan_.cluster;
+  RequireStartOfTest(function_name, std::exchange(has_given_plan_, true) && *plan != plan_);
+  if (*plan == plan_) return;  // the body has been started again for it
   for (const std::string& note : NotesOnKeyListing(text, name))
     std::fprintf(stderr, "cmapsim: note: %s\n", note.c_str());
   for (const Step& step : plan->steps) {
@@ -418,19 +403,34 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
                         "a key change by a peer, and call libcmap from the test itself");
     }
   }
-  if (const auto corosync = SetupFromEnvironment()) {
-    if (const auto fits = CheckPlanFor(*corosync, *plan, std::string(name)); !fits)
-      FailForMisuse(function_name, fits.error());
-  }
   for (const Fault& fault : plan->faults) RefuseIfUninjectable(fault);
-  const ErrorOr<bool> has_begun = engine_.BeginPlan(*plan);
+  if (const std::string part = PartThatNeedsDaemons(*plan); !part.empty())
+    RequireDaemons(std::string(name) + ": " + part);
+  SwitchToPlan(function_name, std::string(name) + ": ", *std::move(plan));
+}
+
+void Body::RequireStartOfTest(const char* function_name, bool is_repeated) {
+  if (is_repeated || used_ || engine_.HasConnected() || !engine_.IsProcessOfBody())
+    FailForMisuse(function_name, "this function can be called only once, at the start of the test");
+}
+
+void Body::SwitchToPlan(const char* function_name, const std::string& origin, Plan plan) {
+  if (const auto corosync = SetupFromEnvironment()) {
+    if (const auto setup = SetupForPlan(*corosync, plan); !setup)
+      FailForMisuse(function_name, origin + setup.error());
+  }
+  const ErrorOr<bool> has_begun =
+      plan.cluster == plan_.cluster ? engine_.BeginPlan(plan) : ErrorOr<bool>(false);
   if (!has_begun) FailForMisuse(function_name, has_begun.error());
   if (!*has_begun) {
-    reports_.RequestRestartWithPlan(text);
+    std::string bytes;
+    EncodePlan(plan, bytes);
+    if (!reports_.RequestRestartWithPlan(bytes))
+      FailForMisuse(function_name, origin + "the plan is too large for a test");
     End("finished");
   }
-  plan_ = {std::string(text), *std::move(plan)};
-  reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(plan_.plan));
+  plan_ = std::move(plan);
+  reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(plan_));
 }
 
 const char* Body::TraceText() {

@@ -8,31 +8,42 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "sim/core/time.h"
 #include "sim/plan/plan.h"
 #include "testing/unit/engines/test_engine.h"
 #include "testing/unit/reports.h"
+#include "testing/unit/sanitizers.h"
 
 namespace cmapsim {
 inline namespace unit {
 
-// The plan that a test has passed to cmapsim_use_plan or cmapsim_load_plan, as text and parsed.
-struct BodyPlan {
-  std::string text;  // empty: there is none
-  Plan plan;
+// The duration of a function of cmapsim/test.h, during which other threads may get the turn.
+class TestCall {
+ public:
+  TestCall() { SynchronizeTestThread(); }
+  ~TestCall() { SynchronizeTestThread(); }
+  TestCall(const TestCall&) = delete;
+  TestCall& operator=(const TestCall&) = delete;
+
+ private:
+  const EngineScope harness_;
 };
 
 // A running test body. It implements the functions of cmapsim/test.h.
 class Body {
  public:
-  // `is_forked` is false if the test program's own process runs the body.
-  Body(TestEngine& engine, const Reports& reports, BodyPlan plan, bool is_forked)
+  // `plan` is that with which the world has begun. `is_forked` is false if the test program's own
+  // process runs the body.
+  Body(TestEngine& engine, const Reports& reports, Plan plan, bool is_forked)
       : engine_(engine), is_forked_(is_forked), reports_(reports), plan_(std::move(plan)) {}
   ~Body();
   Body(const Body&) = delete;
@@ -56,8 +67,6 @@ class Body {
   [[nodiscard]] const char* Get(const char* key);
   void ControlService(ServiceAction action);
   [[nodiscard]] cmapsim_service_state State();
-  // `step` is a reload, or a change of a member.
-  void ChangeCluster(const char* function_name, const Step& step);
   void Inject(const char* function, Fault added, bool at_once = false);
   void Advance(int64_t duration_ns);
   void After(int64_t delay_ns, void (*function)(void* context), void* context);
@@ -70,14 +79,41 @@ class Body {
   [[nodiscard]] bool has_reports() const { return !reports_.empty(); }
   [[nodiscard]] bool forked() const { return is_forked_; }
 
+  // Those for the cluster are in body_cluster.cc.
+  void UseCluster(const char* function_name, const PlannedCluster& cluster);
+  // The steps are a reload, or changes of the membership that happen together.
+  void ChangeCluster(const char* function_name, std::vector<Step> steps);
+  [[nodiscard]] std::span<const uint32_t> Members();
+  [[nodiscard]] int StartPeer(Step join);
+  // `step` is a `say` or a `leave_group`, without its process.
+  void TakeStepOfPeer(const char* function_name, int peer, Step step);
+  [[nodiscard]] std::span<const cmapsim_message> ReceivedBy(int peer);
+
  private:
+  struct Peer {
+    uint32_t node;
+    bool has_left = false;
+    std::deque<std::string> texts = {};  // to which `messages` point
+    std::vector<cmapsim_message> messages = {};
+  };
+
   [[noreturn]] void FailForMisuse(const char* function_name, const std::string& problem);
-  [[nodiscard]] std::string SendStep(Step step);
-  // Sends a step that changes the map, and returns the answer of a running service. A step that is
-  // dropped because a fault has killed the service counts as CS_OK.
-  [[nodiscard]] std::string SendChange(const char* function_name, const Step& step);
+  // Ends the test program with status 2 unless the service is the real corosync.
+  void RequireDaemons(const std::string& what);
+  void RequireStartOfTest(const char* function_name, bool is_repeated);
+  // Makes `plan` that of the test. That may start the body again in a new world.
+  // `origin` begins its error messages.
+  void SwitchToPlan(const char* function_name, const std::string& origin, Plan plan);
+  // Only the real corosync takes several steps at once.
+  [[nodiscard]] std::string SendSteps(std::vector<Step> steps);
+  // Sends steps that change the map, and returns the answer of a running service. Steps that are
+  // dropped because a fault has killed the service count as CS_OK.
+  [[nodiscard]] std::string SendChange(const char* function_name, const std::vector<Step>& steps);
+  [[nodiscard]] Peer& FindPeer(const char* function_name, int peer);
+  void CheckAnswerOfPeer(const char* function_name, uint32_t node, const std::string& answer);
   // Returns the service's answer to a read of the key.
   [[nodiscard]] std::string Read(const std::string& key);
+  [[nodiscard]] static bool MayServiceHaveDied();
   // Returns when the service is not stopped.
   void AwaitService(const char* function_name);
   // Whether the fault would crash a library in the present call, whatever the client does.
@@ -92,10 +128,14 @@ class Body {
   TestEngine& engine_;
   const bool is_forked_;
   Reports reports_;
-  BodyPlan plan_;
-  int32_t steps_ = 0;         // the steps that the body has added to those of the plan
-  std::string answer_;        // of Get
-  std::string trace_answer_;  // of TraceText
+  Plan plan_;
+  bool has_given_plan_ = false;  // by a call in this run of the body
+  bool has_given_cluster_ = false;
+  std::map<int, Peer> peers_;
+  std::vector<uint32_t> members_;  // the answer of Members
+  int32_t steps_ = 0;              // the steps that the body has added to those of the plan
+  std::string answer_;             // of Get
+  std::string trace_answer_;       // of TraceText
   std::map<size_t, int64_t> requested_nth_;  // by the index of a fault; engines add earlier calls
   std::set<size_t> withheld_faults_;
   uintptr_t body_frame_ = 0;

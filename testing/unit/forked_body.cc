@@ -8,8 +8,8 @@
 
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/process/proc.h"
+#include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/ending.h"
-#include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/child_host.h"
 #include "sim/world/kernel/shared/memory.h"
 #include "sim/world/stuck/stuck_watch.h"
@@ -42,10 +42,8 @@ struct BodySetting {
 std::unique_ptr<World> BeginWorld(const Plan& plan, const BodySetting& setting,
                                   WorldWatcher* watcher) {
   std::optional<CorosyncSetup> corosync = SetupFromEnvironment();
-  if (corosync) {
-    corosync->AdmitCaller();
-    corosync->UseTransport(plan.transport);
-  }
+  if (corosync)
+    corosync = SetupForPlan(*std::move(corosync), plan).value();  // the body has tried it
   // Use a shorter horizon for a real corosync: it is never idle, so virtual time costs real time.
   const Nanos horizon_ns = corosync ? 2 * kHour : kHorizonOfTests;
   WorldSpec spec = {
@@ -81,11 +79,11 @@ void StoreRunResult(ErrorOr<RunResult> ended, Reports& reports, BodyEnd& end) {
   RemoveReportsOfDeathTests(end.sanitizer_reports);
 }
 
-BodyEnd RunForked(Reports& reports, const BodyPlan& plan, const BodySetting& setting,
+BodyEnd RunForked(Reports& reports, const Plan& plan, const BodySetting& setting,
                   void (*body)(void*), void* context) {
   const CapturedStream errors;
   StuckWatch stuck(RootOfCmapsim() + "/" + std::string(kStackPrinter));
-  const auto world = BeginWorld(plan.plan, setting, &stuck);
+  const auto world = BeginWorld(plan, setting, &stuck);
   PrepareCoverage();
   std::fflush(nullptr);  // otherwise both processes would write the buffered text
   const auto child = world->Fork([&errors] { PrepareProcessOfBody(errors); });
@@ -120,11 +118,11 @@ void PrintGdbAdviceOnce() {
       stderr);
 }
 
-BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, const BodySetting& setting,
+BodyEnd RunWithoutFork(Reports& reports, const Plan& plan, const BodySetting& setting,
                        void (*body)(void*), void* context) {
   PrintGdbAdviceOnce();
   RemoveTestHostFromEnvironment();
-  const auto world = BeginWorld(plan.plan, {setting.files, /*cpu_limit_ns=*/0}, nullptr);
+  const auto world = BeginWorld(plan, {setting.files, /*cpu_limit_ns=*/0}, nullptr);
   if (auto joined = world->Join(); !joined) RefuseTests("CMAPSIM_NO_FORK: " + joined.error());
   Body(*MakeWorldEngine(/*is_forked=*/false), reports, plan, /*is_forked=*/false)
       .Run(body, context);
@@ -136,13 +134,19 @@ BodyEnd RunWithoutFork(Reports& reports, const BodyPlan& plan, const BodySetting
 BodyEnd RunInWorld(const BodySetting& setting, void (*body)(void*), void* context) {
   SharedReports reports;
   const auto run = std::getenv("CMAPSIM_NO_FORK") == nullptr ? &RunForked : &RunWithoutFork;
-  BodyPlan plan;
-  BodyEnd end = run(reports, plan, setting, body, context);
-  // A real corosync must start with the body's plan. The body has checked that it parses.
-  if (!reports.plan().empty()) {
-    plan = {std::string(reports.plan()), ParsePlan(reports.plan(), "plan").value_or(Plan())};
+  BodyEnd end = run(reports, {}, setting, body, context);
+  // A real corosync must start with the body's plan and cluster, which may come from two calls.
+  for (int restarts = 0; !reports.plan().empty(); ++restarts) {
+    const Plan plan = DecodePlan(reports.plan()).value_or(Plan());
     reports.Clear();
-    end = run(reports, plan, setting, body, context);
+    if (restarts < 2) {
+      end = run(reports, plan, setting, body, context);
+    } else {
+      reports.Add(
+          CMAPSIM_FATAL, "", 0,
+          "The test chooses another plan or cluster each time that it is started. With the "
+          "real corosync, it is started again for that choice, which must then be the same.");
+    }
   }
   CollectCoverage();
   reports.CopyTo(end);

@@ -12,7 +12,9 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <span>
 #include <string>
+#include <vector>
 
 #include "sim/injection/counted/real_calls.h"
 #include "sim/world/corosync/setup.h"
@@ -140,22 +142,27 @@ void InjectIntoCall(const char* name, FaultKind kind, const char* function, cons
   body.Inject(name, ValueOrFail(name, FaultOfCall(kind, function, key, nth, value)));
 }
 
-void ReloadSettings(const cmapsim_setting* settings, size_t count) {
-  const char* const name = "cmapsim_reload";
-  Body& body = RunningBody();
+// `make` returns the step from the function's arguments.
+void ChangeCluster(const char* name, const auto& make) {
   const EngineScope harness;
-  body.ChangeCluster(name, ValueOrFail(name, ReloadStep({settings, count})));
+  RunningBody().ChangeCluster(name, {ValueOrFail(name, make())});
 }
 
-void SetMember(const char* name, uint32_t node, bool joins, const char* address) {
-  Body& body = RunningBody();
-  const EngineScope harness;
-  body.ChangeCluster(name, ValueOrFail(name, MemberStep(node, joins, address)));
+ErrorOr<Step> StepOf(Op op) {
+  Step step;
+  step.op = op;
+  return step;
 }
 
-void LoadPlan(const char* path) {
-  Body& body = RunningBody();
+void LeaveNodes(const char* name, std::span<const uint32_t> nodes) {
   const EngineScope harness;
+  std::vector<Step> steps;
+  for (const uint32_t node : nodes) steps.push_back(ValueOrFail(name, MemberStep(node, false, "")));
+  RunningBody().ChangeCluster(name, std::move(steps));
+}
+
+// Fails the test if the file cannot be read. It stops reading behind the largest valid size.
+std::string ContentOfFile(const char* name, const char* path) {
   std::string text;
   const int fd = Real().openat(AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
   char block[4096];
@@ -165,11 +172,46 @@ void LoadPlan(const char* path) {
     if (size <= 0) break;
     text.append(block, static_cast<size_t>(size));
   }
-  if (size < 0) {
-    body.Fail("", 0, std::string("cmapsim_load_plan: ") + path + ": " + std::strerror(errno));
-  }
+  if (size < 0)
+    RunningBody().Fail("", 0, std::string(name) + ": " + path + ": " + std::strerror(errno));
   Real().close(fd);
-  body.UsePlan("cmapsim_load_plan", text, path);
+  return text;
+}
+
+void LoadPlan(const char* path) {
+  const char* const name = "cmapsim_load_plan";
+  const EngineScope harness;
+  RunningBody().UsePlan(name, ContentOfFile(name, path), path);
+}
+
+void UseCluster(uint32_t nodes, uint32_t local_node) {
+  const char* const name = "cmapsim_use_cluster";
+  const EngineScope harness;
+  RunningBody().UseCluster(name, ValueOrFail(name, ClusterOfSize(nodes, local_node)));
+}
+
+void LoadConfig(const char* path, uint32_t local_node) {
+  const char* const name = "cmapsim_load_config";
+  const EngineScope harness;
+  const auto cluster = ClusterOfFile(ContentOfFile(name, path), local_node);
+  RunningBody().UseCluster(name, ValueOrFail((name + std::string(": ") + path).c_str(), cluster));
+}
+
+int StartPeer(uint32_t node, const char* group, size_t size) {
+  const EngineScope harness;
+  return RunningBody().StartPeer(
+      ValueOrFail("cmapsim_peer_join", JoinGroupStep(node, {group, size})));
+}
+
+void TakeStepOfPeer(const char* name, int peer, const auto& make) {
+  const EngineScope harness;
+  RunningBody().TakeStepOfPeer(name, peer, ValueOrFail(name, make()));
+}
+
+template <typename T>
+const T* WithCount(std::span<const T> list, size_t* count) {
+  *count = list.size();
+  return list.data();
 }
 
 const char* NoteOfLastTest(cmapsim_topic topic, size_t* size) {
@@ -242,16 +284,53 @@ extern "C" __attribute__((visibility("default"))) const cmapsim_host cmapsim_hos
                          signal);
         },
     .get_as = &GetAs,
-    .reload = &ReloadSettings,
-    .join_node = [](uint32_t node,
-                    const char* address) { SetMember("cmapsim_join_node", node, true, address); },
-    .leave_node = [](uint32_t node) { SetMember("cmapsim_leave_node", node, false, nullptr); },
+    .reload =
+        [](const cmapsim_setting* settings, size_t count) {
+          ChangeCluster("cmapsim_reload", [&] { return ReloadStep({settings, count}); });
+        },
+    .join_node =
+        [](uint32_t node, const char* address) {
+          ChangeCluster("cmapsim_join_node", [&] { return MemberStep(node, true, address); });
+        },
+    .leave_node =
+        [](uint32_t node) {
+          LeaveNodes("cmapsim_leave_node", {&node, 1});
+        },
     .is_real_corosync = [] { return g_has_real_corosync ? 1 : 0; },
     .run_case = &Run<&RunCase>,
     .prepare_cases = &PreloadVirtualHost,
     .run_case_in_world = &Run<&RunBodyOfCase>,
     .run_case_after_hang = &Run<&RunBodyAfterHang>,
     .allow_exit = [](int status) { RunningBody().AllowExit(status); },
+    .use_cluster = &UseCluster,
+    .load_config = &LoadConfig,
+    .leave_nodes =
+        [](const uint32_t* nodes, size_t count) {
+          LeaveNodes("cmapsim_leave_nodes", {nodes, count});
+        },
+    .restart_node =
+        [](uint32_t node) {
+          ChangeCluster("cmapsim_restart_node", [&] { return ResetStep(node); });
+        },
+    .partition =
+        [](const uint32_t* nodes, size_t count) {
+          ChangeCluster("cmapsim_partition", [&] { return CutStep({nodes, count}); });
+        },
+    .heal = [] { ChangeCluster("cmapsim_heal", [] { return StepOf(Op::kHeal); }); },
+    .members = [](size_t* count) { return WithCount(RunningBody().Members(), count); },
+    .peer_join = &StartPeer,
+    .peer_send =
+        [](int peer, const void* data, size_t size) {
+          TakeStepOfPeer("cmapsim_peer_send", peer, [&] {
+            return SayStep({static_cast<const char*>(data), size});
+          });
+        },
+    .peer_leave =
+        [](int peer) {
+          TakeStepOfPeer("cmapsim_peer_leave", peer, [] { return StepOf(Op::kLeaveGroup); });
+        },
+    .peer_received = [](int peer,
+                        size_t* count) { return WithCount(RunningBody().ReceivedBy(peer), count); },
     .count_calls =
         [](int counts) { CallerInBody() = counts != 0 ? Caller::kClient : Caller::kHarness; },
 };

@@ -14,8 +14,8 @@
 #define CMAPSIM_HOST_SYMBOL "cmapsim_host_1"
 /* A function that takes the text that a sanitizer prints. */
 #define CMAPSIM_SANITIZER_SYMBOL "cmapsim_take_sanitizer_output"
-/* The last release that has changed the structs below, or those of cmapsim/test.h: 0.18.0. */
-#define CMAPSIM_HOST_VERSION 1800
+/* The last release that has changed the structs below, or those of cmapsim/test.h: 0.19.0. */
+#define CMAPSIM_HOST_VERSION 1900
 
 /* NOLINTBEGIN(modernize-redundant-void-arg): (void) has a meaning in C */
 /* What only code in the test program can reach. A sanitizer's function is null without it. */
@@ -81,6 +81,17 @@ struct cmapsim_host {
   const struct cmapsim_result* (*run_case_after_hang)(const char* name, void (*body)(void* context),
                                                       void* context);
   void (*allow_exit)(int status);
+  void (*use_cluster)(uint32_t nodes, uint32_t local_node);
+  void (*load_config)(const char* path, uint32_t local_node);
+  void (*leave_nodes)(const uint32_t* nodes, size_t count);
+  void (*restart_node)(uint32_t node);
+  void (*partition)(const uint32_t* nodes, size_t count);
+  void (*heal)(void);
+  const uint32_t* (*members)(size_t* count);
+  int (*peer_join)(uint32_t node, const char* group, size_t group_size);
+  void (*peer_send)(int peer, const void* data, size_t size);
+  void (*peer_leave)(int peer);
+  const struct cmapsim_message* (*peer_received)(int peer, size_t* count);
   void (*count_calls)(int counts);
 };
 /* NOLINTEND(modernize-redundant-void-arg) */

@@ -27,7 +27,7 @@ inline namespace unit {
 inline constexpr size_t kRecordsSize = size_t{1} << 20;
 inline constexpr size_t kTopics = CMAPSIM_NOTE_UNREACHED + 1;
 inline constexpr size_t kNoteSize = size_t{1} << 20;
-// The text of a plan stands behind the records. The notes follow, so a long log displaces no
+// An encoded plan stands behind the records. The notes follow, so a long log displaces no
 // failure.
 inline constexpr size_t kReportsSize = kRecordsSize + kMaxPlanTextSize + kTopics * kNoteSize;
 
@@ -57,9 +57,11 @@ class Reports {
     head_->plan_size = 0;
     head_->note_sizes = {};
   }
-  // The body wants to begin again, with the plan that has this text.
-  void RequestRestartWithPlan(std::string_view text) {
-    head_->plan_size = text.copy(plan_begin(), kMaxPlanTextSize);
+  // The body wants to begin again, with this encoded plan. Returns false if that is too large.
+  [[nodiscard]] bool RequestRestartWithPlan(std::string_view bytes) {
+    if (bytes.size() > kMaxPlanTextSize) return false;
+    head_->plan_size = bytes.copy(plan_begin(), bytes.size());
+    return true;
   }
   [[nodiscard]] std::string_view plan() const {
     return {plan_begin(), std::min(head_->plan_size, kMaxPlanTextSize)};

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/files/encoding.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
@@ -92,6 +93,14 @@ ErrorOr<void> CheckNth(int64_t nth) {
                "; expected a positive number, or 0 for every occurrence");
 }
 
+ErrorOr<Step> StepOnNode(Op op, uint32_t node) {
+  if (node == 0) return Error("invalid node id 0; expected 1 or more");
+  Step step;
+  step.op = op;
+  step.node = node;
+  return step;
+}
+
 }  // namespace
 
 ErrorOr<Fault> FaultOfText(std::string_view text, int64_t nth) {
@@ -106,7 +115,8 @@ ErrorOr<Fault> FaultOfText(std::string_view text, int64_t nth) {
 ErrorOr<Fault> FaultOfCall(FaultKind kind, const char* function, const char* key, int64_t nth,
                            int64_t value) {
   if (auto valid = CheckNth(nth); !valid) return Error(valid.error());
-  if (function == nullptr) return Error("expected a libcmap function, such as cmap_dispatch");
+  if (function == nullptr)
+    return Error("expected a function of corosync's libraries, such as cmap_dispatch");
   FaultFields fields(RowOf(kind).name);
   fields.Add("nth", ScalarNode(std::to_string(nth)));
   fields.Add("function", ScalarNode(function));
@@ -149,15 +159,59 @@ ErrorOr<Step> ReloadStep(std::span<const cmapsim_setting> settings) {
 }
 
 ErrorOr<Step> MemberStep(uint32_t node, bool joins, const char* address) {
-  Step step;
-  step.op = Op::kMember;
-  step.node = node;
-  step.joined = joins;
-  if (address != nullptr) step.name = address;
-  if (node == 0) return Error("invalid node id 0; expected 1 or more");
-  if (step.name.size() > kMaxAddress)
+  auto step = StepOnNode(Op::kMember, node);
+  if (!step) return step;
+  step->joined = joins;
+  if (address != nullptr) step->name = address;
+  if (step->name.size() > kMaxAddress)
     return Error("the address is longer than " + Count(kMaxAddress, "character"));
   return step;
+}
+
+ErrorOr<Step> ResetStep(uint32_t node) { return StepOnNode(Op::kReset, node); }
+
+ErrorOr<Step> CutStep(std::span<const uint32_t> nodes) {
+  Step step;
+  step.op = Op::kCut;
+  if (!nodes.empty()) step.partitions.emplace_back();
+  for (const uint32_t node : nodes) {
+    if (node == 0) step.partitions.emplace_back();
+    if (node != 0) step.partitions.back().push_back(node);
+  }
+  if (std::string problem = ProblemOfPartitions(step.partitions); !problem.empty())
+    return Error(std::move(problem));
+  return step;
+}
+
+ErrorOr<Step> JoinGroupStep(uint32_t node, std::string_view group) {
+  if (group.size() > kMaxGroupName)
+    return Error("the name of the group is longer than " + Count(kMaxGroupName, "byte"));
+  auto step = StepOnNode(Op::kJoinGroup, node);
+  if (step) step->bytes = group;
+  return step;
+}
+
+ErrorOr<Step> SayStep(std::string_view message) {
+  if (message.size() > kMaxMessageSize)
+    return Error("the message is longer than " + Count(kMaxMessageSize, "byte"));
+  Step step;
+  step.op = Op::kSay;
+  step.bytes = message;
+  return step;
+}
+
+ErrorOr<PlannedCluster> ClusterOfSize(uint32_t nodes, uint32_t local_node) {
+  if (nodes >= 1 && nodes <= kMaxClusterNodes) return PlannedCluster{nodes, "", local_node};
+  return Error("the cluster has " + Count(nodes, "node") + "; expected 1 to " +
+               std::to_string(kMaxClusterNodes));
+}
+
+ErrorOr<PlannedCluster> ClusterOfFile(std::string_view bytes, uint32_t local_node) {
+  auto text = DecodeText(bytes);
+  if (!text) return Error(text.error());
+  if (auto valid = ConfigurationFile::Check(*text); !valid) return Error(valid.error());
+  if (ConfigurationFile(*text).settings().empty()) return Error("the file has no settings");
+  return PlannedCluster{0, *std::move(text), local_node};
 }
 
 }  // namespace unit

@@ -25,6 +25,15 @@ inline namespace unit {
 [[nodiscard]] ErrorOr<Step> ReloadStep(std::span<const cmapsim_setting> settings);
 // `address` may be null.
 [[nodiscard]] ErrorOr<Step> MemberStep(uint32_t node, bool joins, const char* address);
+[[nodiscard]] ErrorOr<Step> ResetStep(uint32_t node);
+// A 0 separates the partitions.
+[[nodiscard]] ErrorOr<Step> CutStep(std::span<const uint32_t> nodes);
+[[nodiscard]] ErrorOr<Step> JoinGroupStep(uint32_t node, std::string_view group);
+[[nodiscard]] ErrorOr<Step> SayStep(std::string_view message);
+
+[[nodiscard]] ErrorOr<PlannedCluster> ClusterOfSize(uint32_t nodes, uint32_t local_node);
+// `bytes` are those of a corosync.conf.
+[[nodiscard]] ErrorOr<PlannedCluster> ClusterOfFile(std::string_view bytes, uint32_t local_node);
 
 }  // namespace unit
 }  // namespace cmapsim

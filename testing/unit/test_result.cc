@@ -37,7 +37,8 @@ std::string MeaningOfEnding(const TraceEnding& ending) {
       return "The test is blocked, and no event is scheduled that could wake it";
     case EndingKind::kStall:
       return "The test kept waiting, but nothing happened within the time limit (the plan's "
-             "`horizon`; by default 30 virtual days, or 2 virtual hours with the real corosync)";
+             "`horizon`; by default 30 virtual days, or with the real corosync 2 virtual hours, "
+             "and about 2 minutes if no thread waits with a timeout)";
     case EndingKind::kLivelock:
       return "The test is in a busy loop that makes calls but never waits";
     case EndingKind::kHang:

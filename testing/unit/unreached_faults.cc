@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/plan/host_calls.h"
-#include "sim/plan/operations.h"
+#include "sim/plan/library_functions.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
@@ -14,7 +14,8 @@ std::string DescribeFault(const Fault& fault) {
   const std::string nth = std::to_string(fault.nth);
   std::string text = FaultName(fault);
   if (RowOf(fault.kind).OfLibcmap()) {
-    text += " for " + (fault.nth > 1 ? "call " + nth + " of " : "") + FunctionOf(fault.function);
+    text += " for " + (fault.nth > 1 ? "call " + nth + " of " : "");
+    text += NameOf(fault.function);
     if (fault.key[0] != '\0') text.append(" with the key ").append(fault.key.data());
   } else if (fault.nth > 1) {
     text += " for occurrence " + nth;

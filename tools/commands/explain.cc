@@ -27,6 +27,7 @@
 #include "sim/core/match/glob.h"
 #include "sim/core/words.h"
 #include "sim/plan/fault.h"
+#include "sim/plan/library_functions.h"
 #include "sim/plan/yaml/plan_yaml_fault.h"
 #include "tools/commands/commands.h"
 #include "tools/commands/core/exit_status.h"
@@ -46,7 +47,7 @@ Fault ExampleFault(std::string_view name) {
   }
   fault.delay_ns = row.Takes(FaultField::kJump) ? -kHour : row.Takes(FaultField::kFor) ? 0 : kDay;
   fault.size = 16;
-  fault.function = Op::kGetUInt32;
+  fault.function = *FindLibraryFunction("cmap_get_uint32");
   std::string_view("nodelist.*").copy(fault.key.data(), fault.key.size());
   if (row.Takes(FaultField::kErrno)) {
     const auto documented =

@@ -65,6 +65,21 @@ ErrorOr<std::string> InstalledCorosyncVersion() {
   return judged;
 }
 
+ErrorOr<std::string> TextOfPlanFile(const std::string& path) {
+  return ReadPlanFile(path).map_error(
+      [&path](const std::string& error) { return "plan " + path + ": " + error; });
+}
+
+ErrorOr<Plan> ParseAnyPlan(const std::string& text, const std::string& path,
+                           std::vector<std::string>* notes) {
+  auto plan = ParsePlan(text, path, InstalledCorosyncVersion);
+  for (const std::string& note : NotesOnKeyListing(text, path))
+    notes != nullptr ? notes->push_back(note) : Inform("cmapsim: note: " + note);
+  if (plan) return CheckLibcmapFaults(*plan, path).map([&] { return std::move(*plan); });
+  if (!IsClusterPlan(text)) return plan;
+  return Error(path + ": this is a cluster plan; use `cmapsim cluster` or --cluster");
+}
+
 }  // namespace
 
 void AddPlanOptions(CommandLine& command, PlanOptions& options) {
@@ -79,23 +94,21 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options) {
 }
 
 ErrorOr<Plan> ReadPlan(const std::string& path, std::vector<std::string>* notes) {
-  const auto text = ReadPlanFile(path);
-  if (!text) return Error("plan " + path + ": " + text.error());
-  return PlanOfText(*text, path, notes);
+  return TextOfPlanFile(path).and_then(
+      [&](const std::string& text) { return PlanOfText(text, path, notes); });
 }
 
 ErrorOr<Plan> PlanOfText(const std::string& text, const std::string& path,
                          std::vector<std::string>* notes) {
-  auto plan = ParsePlan(text, path, InstalledCorosyncVersion);
-  for (const std::string& note : NotesOnKeyListing(text, path))
-    notes != nullptr ? notes->push_back(note) : Inform("cmapsim: note: " + note);
-  if (plan) return CheckLibcmapFaults(*plan, path).map([&] { return std::move(*plan); });
-  if (!IsClusterPlan(text)) return plan;
-  return Error(path + ": this is a cluster plan; use `cmapsim cluster` or --cluster");
+  auto plan = ParseAnyPlan(text, path, notes);
+  const std::string part = plan ? PartThatNeedsDaemons(*plan) : "";
+  if (part.empty()) return plan;
+  return Error(path + ": " + part + " can be used only with a program and --corosync");
 }
 
 ErrorOr<Plan> ReadProgramPlan(const std::string& path, std::vector<std::string>* notes) {
-  auto plan = ReadPlan(path, notes);
+  auto plan = TextOfPlanFile(path).and_then(
+      [&](const std::string& text) { return ParseAnyPlan(text, path, notes); });
   if (!plan) return plan;
   if (auto fits = CheckPlanSuitsProgram(*plan, path); !fits) return Error(fits.error());
   return plan;

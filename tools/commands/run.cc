@@ -129,7 +129,7 @@ std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& re
   if (run.connections_left > 0) {
     notes.push_back(std::to_string(run.connections_left) +
                     (run.connections_left == 1 ? " connection was" : " connections were") +
-                    " open when the program ended, because it did not call cmap_finalize" +
+                    " open when the program ended, because it did not call a finalize function" +
                     OpenersOfConnections(handles, run.connections_left));
   }
   return notes;

@@ -177,7 +177,8 @@ class Calls {
   }
 
   void Write() {
-    const size_t count = kOperations.size();
+    // The count is fixed, so that a new operation does not change the cases of a seed.
+    constexpr size_t count = static_cast<size_t>(Op::kOpenFiles) + 1;
     const size_t first = script_.Below(count);
     for (size_t i = 0; i < count; ++i) {
       const auto op = static_cast<Op>((i + first) % count);

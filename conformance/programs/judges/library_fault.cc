@@ -273,10 +273,8 @@ class LibraryJudge {
     const CallSite site = SiteOf(injected);
     // A static function of libcmap has no name in a call stack, so the trace must say which call
     // was running.
-    const std::string during(run_.injections()[nth].during);
-    const std::string called = !site.in_library ? site.function
-                               : during.empty() ? ""
-                                                : "cmap_" + during;
+    const std::optional<Op> during = ParseOp(run_.injections()[nth].during);
+    const std::string called = !site.in_library ? site.function : during ? FunctionOf(*during) : "";
     if (const LibraryDefect& defect = RowOf(DefectId::kShiftedReplies);
         hits_call_of(defect) && baseline_.plan.transport == Transport::kShm && !called.empty())
       return std::string(ReusesConnectionAfter(run_.injections()[nth]) ? defect.text : "");

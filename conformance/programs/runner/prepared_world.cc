@@ -26,13 +26,12 @@ void KeepSanitizerFromClock(std::vector<std::string>& variables) {
 ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& plan) {
   PreparedWorld prepared;
   WorldSpec& spec = prepared.spec;
-  spec.corosync = options.corosync;
-  if (spec.corosync) {
-    spec.corosync->AddJoiningNodes(plan);
-    if (auto fits = CheckPlanFor(*spec.corosync, plan, options.plan_file); !fits)
-      return Error(fits.error());
-    spec.corosync->AdmitCaller();
-    spec.corosync->UseTransport(plan.transport);
+  if (options.corosync) {
+    auto setup = SetupForPlan(*options.corosync, plan);
+    if (!setup) return Error(options.plan_file + ": " + setup.error());
+    spec.corosync = *std::move(setup);
+  } else if (const std::string part = PartThatNeedsDaemons(plan); !part.empty()) {
+    return Error(options.plan_file + ": " + part + " needs real daemons; add --corosync");
   }
   const auto program = FindExecutable(options.program.front());
   if (!program) return Error(program.error());

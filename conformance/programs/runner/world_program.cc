@@ -379,8 +379,7 @@ WorldProgram::StartPoint* WorldProgram::StartPointAt(SnapshotPoint place, Shared
 bool WorldProgram::NeedsNewWorld(const Plan& plan) const {
   const std::optional<CorosyncSetup>& corosync = prepared_.spec.corosync;
   const auto needs_machine = [&corosync](const Step& step) {
-    return step.op == Op::kMember &&
-           std::ranges::count(corosync->nodes, step.node, &ListedNode::id) == 0;
+    return StartsNode(step) && std::ranges::count(corosync->nodes, step.node, &ListedNode::id) == 0;
   };
   if (corosync && std::ranges::any_of(plan.steps, needs_machine)) return true;
   // Corosync's own calls are counted from its start, so a fault in them needs a new world.

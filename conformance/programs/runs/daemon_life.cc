@@ -49,7 +49,7 @@ class LifeReader {
       if (word == "corosync") ReadCorosync(rest);
       if (word == "connect") life_.connects.push_back(now_ns_);
       if (word == "fork" || word == "posix_spawn") life_.forks.push_back(now_ns_);
-      if (line.mark == '!') ++life_.events[now_ns_];
+      if (line.mark == '!' && !FieldIn(rest, "event").empty()) ++life_.events[now_ns_];
       if (line.mark == '*' && line.Word(1) == "service.connection.close") life_.lost_ns = now_ns_;
     }
     for (const auto& [number, connection] : connections_) {

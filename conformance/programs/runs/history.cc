@@ -70,8 +70,9 @@ std::string TextOfCall(const Call& call) {
 History HistoryIn(std::string_view trace) {
   History history;
   std::vector<Call>& calls = history.calls;
-  std::map<std::string_view, size_t> begun;                 // by the call's number
-  std::map<std::string_view, std::vector<size_t>> running;  // callbacks, by thread
+  std::map<std::string_view, size_t> begun;  // by the call's number
+  // The running callbacks, by thread. Those of other libraries than libcmap have no index.
+  std::map<std::string_view, std::vector<std::optional<size_t>>> running;
   for (int64_t number = 1; !trace.empty(); ++number) {
     const TraceLine line = TakeLine(trace);
     const std::string_view first = line.Word(0);
@@ -103,9 +104,13 @@ History HistoryIn(std::string_view trace) {
       running[FieldIn(line.rest, "task")].push_back(history.callbacks.size());
       history.callbacks.push_back({now_ns, FieldIn(line.rest, "key"), FieldIn(line.rest, "new"),
                                    FieldIn(line.rest, "track")});
-    } else if (line.mark == '~' && !history.callbacks.empty()) {
-      if (auto& own = running[FieldIn(line.rest, "task")]; !own.empty()) own.pop_back();
-      history.callbacks.back().took_ns = now_ns - history.callbacks.back().at_ns;
+    } else if (line.mark == '!') {
+      running[FieldIn(line.rest, "task")].emplace_back();
+    } else if (line.mark == '~') {
+      auto& own = running[FieldIn(line.rest, "task")];
+      if (own.empty()) continue;
+      if (own.back()) history.callbacks.back().took_ns = now_ns - history.callbacks.back().at_ns;
+      own.pop_back();
     } else if (line.mark == '@') {
       if (!calls.empty()) calls.back().changes = true;
       if (line.rest.find("CS_ERR_") != line.rest.npos) history.failed_steps.push_back(now_ns);

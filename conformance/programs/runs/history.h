@@ -79,7 +79,7 @@ struct Callback {
 struct Injection {
   Nanos at_ns = 0;
   size_t fault = 0;         // its index in the plan
-  std::string_view during;  // the operation of libcmap that was running; empty: none
+  std::string_view during;  // the trace's word for the call that was running; empty: none
   int64_t line = 0;         // of the trace, from 1
 };
 

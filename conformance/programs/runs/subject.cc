@@ -64,7 +64,8 @@ std::string AdviceOnExit(const ProgramOutcome& run, const std::vector<int>& exit
 bool HasServiceRequest(std::string_view trace) {
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
-    if (line.mark == '>' || (line.mark == '|' && line.Word(0) == "service")) return true;
+    if (line.mark == '>' && ParseOp(line.Word(1))) return true;
+    if (line.mark == '|' && line.Word(0) == "service") return true;
   }
   return false;
 }

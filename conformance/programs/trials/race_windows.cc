@@ -411,7 +411,7 @@ int64_t SendOf(std::string_view trace, size_t index, LibcCall send) {
   int64_t sends = 0;
   for (size_t calls = 0; !trace.empty() && calls <= index + 1;) {
     const TraceLine line = TakeLine(trace);
-    if (line.mark == '>') ++calls;
+    if (line.mark == '>' && ParseOp(line.Word(1))) ++calls;
     if (line.mark != '|' || line.Word(0) != LibcCallName(send)) continue;
     ++sends;
     if (calls == index + 1) return sends;

@@ -9,6 +9,7 @@
 
 #include "sim/cluster/init/recorder.h"
 #include "sim/plan/corosync/configuration_file.h"
+#include "sim/world/init/node_links.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {
@@ -17,11 +18,6 @@ namespace {
 
 // corosync's default for `max_network_delay`.
 constexpr Nanos kLongestDelay = 50 * kMillisecond;
-
-Link& LinkAt(int from, int to, int ring) {
-  return TheNetwork()
-      .links[static_cast<size_t>(from)][static_cast<size_t>(to)][static_cast<size_t>(ring)];
-}
 
 void ApplyToLink(const ClusterPlan& plan, const ClusterStep& step, bool concerned, Link& link) {
   if (step.is_partition()) link.cut = false;
@@ -42,10 +38,6 @@ void ApplyToLink(const ClusterPlan& plan, const ClusterStep& step, bool concerne
   link.loss = static_cast<uint32_t>(plan.loss);
 }
 
-bool IsOpen(int from, int to, int ring) {
-  return !MachineAt(from).down && !MachineAt(to).down && !LinkAt(from, to, ring).cut;
-}
-
 // By node, the rings that its nodelist lacks, as sets of bits. Only the first process knows them.
 std::array<uint32_t, kMostNodes> unlisted_rings;
 NodeSet nodes_with_nodelist = 0;
@@ -62,16 +54,10 @@ bool IsDegraded(const Link& link) {
          link.latency + link.jitter > kLongestDelay;
 }
 
-int RingsOf(int one, int other) {
-  return std::min(MachineAt(one).addresses, MachineAt(other).addresses);
-}
-
 NodeSet NodesReachableBy(int node, bool (*works)(int from, int to, int ring)) {
-  NodeSet reach = Only(node);
+  NodeSet reach = 0;
   for (int other = 0; other < TheNodes().count; ++other) {
-    for (int ring = 0; ring < RingsOf(node, other); ++ring) {
-      if (works(node, other, ring) && works(other, node, ring)) reach |= Only(other);
-    }
+    if (CanTalk(node, other, works)) reach |= Only(other);
   }
   return reach;
 }

@@ -369,7 +369,7 @@ void VirtualHost::InjectFaults(LibcCall call, InjectedFaults& injected) {
   waits_.Sleep(Now() + injected.delay_ns, "delay");
 }
 
-int VirtualHost::BeginLibcmapCall(Op function, const char* key) {
+int VirtualHost::BeginLibcmapCall(LibraryFunction function, const char* key) {
   if (!injector_.has_libcmap_faults()) return 0;
   const HarnessScope harness;
   const InjectedFaults injected = injector_.TakeLibcmapCall(function, key, Now());

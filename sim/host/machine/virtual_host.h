@@ -208,7 +208,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   // Call these two around a program's call of libcmap. The first applies the delay of its faults,
   // and returns the error that replaces the call, or 0. The second raises a signal that no wait has
   // got.
-  [[nodiscard]] int BeginLibcmapCall(Op function, const char* key);
+  [[nodiscard]] int BeginLibcmapCall(LibraryFunction function, const char* key);
   void EndLibcmapCall();
   // poll(2). Returns -EINTR if a handler ends the wait.
   int AwaitDescriptors(std::span<pollfd> fds, Nanos timeout_ns);

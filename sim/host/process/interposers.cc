@@ -26,8 +26,8 @@ constexpr std::string_view kCounted =
 #include "sim/injection/composed/composed.inc"
 #include "sim/injection/counted/counted.inc"
     ;
-constexpr std::string_view kOfLibcmap = "qb_ipcc_sendv "
-#include "sim/runtime/calls/functions.inc"
+constexpr std::string_view kOfLibraries = "qb_ipcc_sendv "
+#include "sim/runtime/functions/functions.inc"
     ;
 
 // These are in no table. tools/tests/all/interposers_test.sh compares them with what the files
@@ -59,8 +59,8 @@ constexpr Interposer kInterposers[] = {
     {kServiceShim, {kOfShim}},
     {kGuestWorker, {kCounted, kOfProcess}},
     {kDriverHost, {kCounted, kOfProcess, kOfDriver}},
-    {kProgramHost, {kCounted, kOfProcess, kOfLibcmap, kOfJumps, kOfProgram}},
-    {kTestHost, {kCounted, kOfProcess, kOfLibcmap, kOfJumps, kOfTests}},
+    {kProgramHost, {kCounted, kOfProcess, kOfLibraries, kOfJumps, kOfProgram}},
+    {kTestHost, {kCounted, kOfProcess, kOfLibraries, kOfJumps, kOfTests}},
 };
 
 }  // namespace

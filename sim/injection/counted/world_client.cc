@@ -306,7 +306,7 @@ bool InjectsInClient(FaultKind kind) {
   return client.of_program.Inject(kind, nth, SyncTraceAndGetTime()) != nullptr;
 }
 
-int BeginLibcmapCall(Op function, const char* key) {
+int BeginLibcmapCall(LibraryFunction function, const char* key) {
   const HarnessScope harness;
   const int before = errno;
   WorldClient& client = *g_world_client;

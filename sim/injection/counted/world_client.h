@@ -143,7 +143,7 @@ void ChargeUncountedCall();
 [[nodiscard]] bool InjectsInClient(FaultKind kind);
 // Call these two around a program's call of libcmap. The first applies the delay of its faults, and
 // returns the error that replaces the call, or 0. The second raises a signal that no wait has got.
-[[nodiscard]] int BeginLibcmapCall(Op function, const char* key);
+[[nodiscard]] int BeginLibcmapCall(LibraryFunction function, const char* key);
 void EndLibcmapCall();
 
 inline constexpr const int64_t* kNoArgument = nullptr;

@@ -204,6 +204,12 @@ void ClientTask::RunStep(const Step& step) {
     case Page::kReload:
     case Page::kMember:
     case Page::kSync:
+    case Page::kCut:
+    case Page::kHeal:
+    case Page::kReset:
+    case Page::kJoinGroup:
+    case Page::kSay:
+    case Page::kLeaveGroup:
       return;
   }
 }

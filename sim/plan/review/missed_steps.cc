@@ -66,7 +66,8 @@ class ServiceLife {
   // A unit test also takes steps that are not in its plan.
   void ObserveStepOfTest(const TraceLine& line) {
     const auto op = ParseOp(line.Word(1));
-    if (op == Op::kService || op == Op::kMember || op == Op::kReload) is_known_ = false;
+    if (op == Op::kService || op == Op::kMember || op == Op::kReload || op == Op::kReset)
+      is_known_ = false;
   }
 
   // Returns why the step has no effect. Empty: it may have one.
@@ -79,6 +80,7 @@ class ServiceLife {
       if (changes || !is_known_ || has_acted_ || adds_nodes_) return {};
       return step.joined ? "the node was already running" : "the node had already left";
     }
+    if (step.op == Op::kReset) is_known_ = false;
     if (step.op != Op::kService) return {};
     has_acted_ = true;
     const State before = std::exchange(state_, StateAfter(step.action));

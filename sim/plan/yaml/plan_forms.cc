@@ -4,12 +4,13 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <deque>
 #include <iterator>
 #include <vector>
 
+#include "sim/core/lists.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/words.h"
+#include "sim/plan/library_functions.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {
@@ -145,16 +146,42 @@ std::string Name::Read(const YamlNode& node) const {
   return *std::move(name);
 }
 
+std::string Bytes::Read(const YamlNode& node) const {
+  const std::string expected =
+      "text of at most " + Count(longest, "byte") + ", in which every backslash starts \\xNN";
+  auto bytes = Unescape(ReadScalar(node, expected));
+  if (!bytes || bytes->size() > longest) FailExpected(node, expected);
+  return *std::move(bytes);
+}
+
+plan::Partitions Partitions::Read(const YamlNode& node) {
+  constexpr std::string_view kExpected =
+      "a list of node ids for each partition, as in [[2], [1, 3]]";
+  const std::vector<YamlNode>& lists = ReadList(node, kExpected);
+  const bool is_single = !lists.empty() && lists.front().kind == YamlNode::Kind::kScalar;
+  plan::Partitions partitions;
+  for (const YamlNode& list : is_single ? std::span(&node, 1) : std::span(lists)) {
+    std::vector<uint32_t>& ids = partitions.emplace_back();
+    for (const YamlNode& id : ReadList(list, kExpected)) ids.push_back(ReadNumber<uint32_t>(id, 1));
+  }
+  if (std::string problem = ProblemOfPartitions(partitions); !problem.empty())
+    Fail(node, std::move(problem));
+  return partitions;
+}
+
+std::string Partitions::Text(const plan::Partitions& partitions) {
+  std::string text;
+  for (const std::vector<uint32_t>& nodes : partitions) {
+    std::string ids;
+    for (const uint32_t node : nodes) AddListed(ids, std::to_string(node));
+    AddListed(text, "[" + ids + "]");
+  }
+  return "[" + text + "]";
+}
+
 Word Function() {
-  static const auto* const names = [] {
-    static auto* const texts = new std::deque<std::string>;
-    auto* const all = new std::vector<std::string_view>;
-    // The functions of the library are the first operations.
-    for (auto op = Op{}; IsLibraryCall(op); op = static_cast<Op>(all->size()))
-      all->emplace_back(texts->emplace_back(FunctionOf(op)));
-    return all;
-  }();
-  return {"function", *names, 0, "the name of a libcmap function, such as cmap_dispatch"};
+  return {"function", kLibraryFunctionNames, 0,
+          "the name of a function of corosync's libraries, such as cmap_dispatch or cpg_join"};
 }
 
 KeyPattern Pattern::Read(const YamlNode& node) {

@@ -77,7 +77,7 @@ inline Word Call() {
   return {"call", LibcCallNames(), 0, "the name of a C library function, such as poll"};
 }
 
-// The form of the name of a function of libcmap.
+// The form of the name of a function of one of corosync's libraries.
 Word Function();
 
 // A boolean.
@@ -129,6 +129,20 @@ struct Name {
   static std::string Text(std::string_view name) { return Key::Text(name); }
 
   size_t longest;
+};
+
+// At most `longest` bytes of any value, with \xNN for special ones.
+struct Bytes {
+  std::string Read(const YamlNode& node) const;
+  static std::string Text(std::string_view bytes) { return Key::Text(bytes); }
+
+  size_t longest;
+};
+
+// Lists of node ids, such as [[2], [1, 3]]. A single list may stand alone: [2, 3].
+struct Partitions {
+  static plan::Partitions Read(const YamlNode& node);
+  static std::string Text(const plan::Partitions& partitions);
 };
 
 // A glob for the names of keys.

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "sim/core/words.h"
-#include "sim/plan/plan_fields.h"
+#include "sim/plan/library_functions.h"
 #include "sim/plan/yaml/plan_forms.h"
 
 namespace cmapsim {
@@ -65,10 +65,9 @@ void ReadProcess(const FieldMap& fields, Fault& fault) {
 }
 
 void CheckLibcmapFault(const FieldMap& fields, const Fault& fault) {
-  const bool has_key = (FieldsOf(fault.function, Actor::kClient).takes & Bit(StepField::kKey)) != 0;
-  if (fields["key"] != nullptr && !has_key) {
+  if (fields["key"] != nullptr && !TakesKey(fault.function)) {
     Fail(fields.Name("key"),
-         FunctionOf(fault.function) +
+         std::string(NameOf(fault.function)) +
              " has no key argument; a key can be given only for cmap_iter_init, cmap_track_add, "
              "and functions that get, set, delete, increment or decrement a key");
   }

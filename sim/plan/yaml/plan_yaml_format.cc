@@ -2,6 +2,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/core/lists.h"
 #include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
@@ -130,6 +131,16 @@ void AppendSchedule(const Schedule& schedule, std::string& out) {
   out += "}\n";
 }
 
+// cluster: {nodes: 3, local_node: 2}
+void AppendCluster(const PlannedCluster& cluster, std::string& out) {
+  std::string fields;
+  if (cluster.nodes != 0) AddListed(fields, "nodes: " + std::to_string(cluster.nodes));
+  if (cluster.local_node != 0)
+    AddListed(fields, "local_node: " + std::to_string(cluster.local_node));
+  if (!cluster.config.empty()) AddListed(fields, "config: " + form::Bytes::Text(cluster.config));
+  if (!fields.empty()) out += "cluster: {" + fields + "}\n";
+}
+
 // name:
 //   - {...}
 template <typename T, typename Append>
@@ -153,6 +164,7 @@ std::string FormatPlan(const Plan& plan) {
   if (plan.corosync != kUsualRelease) {
     out.append("corosync: ").append(RowOf(plan.corosync).version) += '\n';
   }
+  AppendCluster(plan.cluster, out);
   if (plan.horizon_ns != 0) out += "horizon: " + FormatDuration(plan.horizon_ns) + '\n';
   std::string clock;
   if (plan.clock_reading_ns) clock = "reading: " + FormatDuration(*plan.clock_reading_ns);

@@ -8,6 +8,7 @@
 #include "sim/core/typed_text.h"
 #include "sim/core/words.h"
 #include "sim/core/yaml_tree.h"
+#include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/corosync/read_only_keys.h"
 #include "sim/plan/plan_fields.h"
 #include "sim/plan/yaml/key_listing.h"
@@ -318,6 +319,26 @@ void ReadClock(const YamlNode& node, Plan& plan) {
   plan.clock_reading_ns = reading_ns;
 }
 
+// {nodes: 3, local_node: 2}
+PlannedCluster ReadCluster(const YamlNode& node) {
+  static constexpr std::string_view kNames[] = {"nodes", "config", "local_node"};
+  const FieldMap fields(node, kNames, "a cluster");
+  PlannedCluster cluster;
+  if (const YamlNode* nodes = fields["nodes"])
+    cluster.nodes = ReadNumber<uint32_t>(*nodes, 1, kMaxClusterNodes);
+  if (const YamlNode* local = fields["local_node"])
+    cluster.local_node = ReadNumber<uint32_t>(*local, 1);
+  const YamlNode* const config = fields["config"];
+  if (config == nullptr) return cluster;
+  if (cluster.nodes > 0) Fail(fields.Name("config"), "nodes and config are mutually exclusive");
+  cluster.config = form::Bytes{kMaxPlanTextSize}.Read(*config);
+  if (cluster.config.find('{') == std::string::npos)
+    FailExpected(*config, "the text of a corosync.conf; to name a file, use --config");
+  if (const auto valid = ConfigurationFile::Check(cluster.config); !valid)
+    Fail(*config, valid.error());
+  return cluster;
+}
+
 // Each task that is started or joined must exist. Each task that exists must be started exactly
 // once, by a task that is started itself.
 void PlanReader::CheckTasks(const Plan& plan) const {
@@ -385,9 +406,9 @@ std::vector<std::string> ReadRemovedKeys(const YamlNode& node, const std::vector
 
 Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed, bool is_finding) {
   static constexpr std::string_view kNames[] = {
-      "cmapsim",    "seed",     "transport",    "horizon",       "keys",
-      "faults",     "steps",    "tasks",        "schedule",      "clock",
-      "added_keys", "corosync", "removed_keys", "watch_process", "generated"};
+      "cmapsim",      "seed",          "transport", "horizon", "keys",       "faults",
+      "steps",        "tasks",         "schedule",  "clock",   "added_keys", "corosync",
+      "removed_keys", "watch_process", "generated", "cluster"};
   const FieldMap fields(root, kNames, "a plan");
   const YamlNode& format = fields.Needed("cmapsim");
   if (ReadScalar(format, "1, the version of the plan format") != "1") {
@@ -401,6 +422,7 @@ Plan PlanReader::Read(const YamlNode& root, InstalledVersion installed, bool is_
     ReadMember(*node, form::Word("transport", names), plan.transport);
   }
   if (const YamlNode* node = fields["corosync"]) plan.corosync = ReadRelease(*node, installed);
+  if (const YamlNode* node = fields["cluster"]) plan.cluster = ReadCluster(*node);
   if (const YamlNode* node = fields["horizon"]) {
     plan.horizon_ns = ReadDuration(*node);
     if (plan.horizon_ns == 0) FailExpected(*node, "a duration greater than 0");

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
+#include <utility>
 
 #include "sim/core/process/files.h"
 #include "sim/plan/plan_codec.h"
@@ -53,10 +54,12 @@ ErrorOr<void> ErrorIn(const std::string& answer) {
 
 }  // namespace
 
-std::string RequestStep(const Step& step) {
+std::string RequestStep(const Step& step) { return RequestSteps({step}, step.id); }
+
+std::string RequestSteps(std::vector<Step> steps, int64_t first) {
   Plan plan;
-  plan.steps.push_back(step);
-  return AskService(plan, step.id);
+  plan.steps = std::move(steps);
+  return AskService(plan, first);
 }
 
 ErrorOr<void> AddFault(const Fault& fault, bool at_once) {

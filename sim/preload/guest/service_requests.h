@@ -16,6 +16,9 @@ inline namespace preload {
 // Has the service carry out a plan's step of a peer or of the service itself, and returns its
 // answer (sim/service/server/planned_service.h).
 std::string RequestStep(const Step& step);
+// Like RequestStep, for steps whose numbers count from `first`. It may also be a question to the
+// real corosync's service, such as kAsksForMembers.
+std::string RequestSteps(std::vector<Step> steps, int64_t first);
 // Adds a fault to the world's plan. A fault of the service counts from now on. `at_once`: the
 // simulated service does not wait for a request.
 [[nodiscard]] ErrorOr<void> AddFault(const Fault& fault, bool at_once = false);

@@ -1,15 +1,10 @@
 # This directory wraps a client's calls of corosync's libraries, for all entry points. Each function
-# is a row of functions.inc, and handle_record.h records the handles that these calls open.
+# is a row of ../functions/functions.inc, and handle_record.h records the handles that they open.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_library = "cc_library")
 load("//tools/bazel:component.bzl", "cc_component_tests", "cc_library")
 
 package(default_visibility = ["//visibility:public"])
-
-plain_cc_library(
-    name = "functions",
-    textual_hdrs = ["functions.inc"],
-)
 
 # The part that commands also use, to read a run's trace and notes.
 cc_library(
@@ -25,10 +20,7 @@ cc_library(
         "handle_record.h",
         "traced_handles.h",
     ],
-    deps = [
-        ":functions",
-        "//sim/plan",
-    ],
+    deps = ["//sim/plan"],
 )
 
 # A library that links this must define TheCallWrapper, and replaces the C library's longjmp.
@@ -37,6 +29,7 @@ cc_library(
     srcs = [
         "cmap_callbacks.cc",
         "jumps.cc",
+        "other_callbacks.cc",
         "wrapper.cc",
     ],
     hdrs = [
@@ -44,6 +37,8 @@ cc_library(
         "cmap_fields.h",
         "definitions.h",
         "jumps.h",
+        "other_callbacks.h",
+        "other_fields.h",
         "wrapper.h",
     ],
     apart = ["jumps.cc"],

@@ -21,9 +21,6 @@
 namespace cmapsim {
 inline namespace runtime {
 
-// Handles of different libraries may have the same value.
-enum class ClientLibrary : uint8_t { kCmap, kOfOtherService };
-
 // In the order of these fields, iterators and trackers follow their connection.
 struct HandleId {
   ClientLibrary library = ClientLibrary::kCmap;

@@ -36,10 +36,11 @@ const std::string kFinalizes = "0 > 4 finalize handle=h1\n0 < 4 CS_OK\n";
 TEST(WrappedFunctions, AreTheOperationsOfTheLibrary) {
   for (size_t i = 0; i < kOperations.size(); ++i) {
     const auto op = static_cast<Op>(i);
-    const WrappedFunction* const function = FindWrapped(op);
+    const WrappedFunction* const function = FindWrapped(OpName(op));
     ASSERT_EQ(function != nullptr, IsLibraryCall(op)) << OpName(op);
     if (function == nullptr) continue;
     EXPECT_EQ(function->name, FunctionOf(op));
+    EXPECT_EQ(function->op, op);
     EXPECT_EQ(function->Connects(), MakesConnection(op)) << OpName(op);
   }
 }
@@ -95,7 +96,7 @@ TEST(HandleRecord, FindsThePlaceThatOpensMostHandles) {
   record.Open({.connection = 9}, {"once", &places[0]});
   record.Open({.connection = 1}, {"twice", &places[1]});
   EXPECT_EQ(record.MostFrequentlyOpened(HandleKind::kConnection)->opener.function, "once");
-  record.Open({ClientLibrary::kOfOtherService, 1}, {"twice", &places[1]});
+  record.Open({ClientLibrary::kCpg, 1}, {"twice", &places[1]});
   EXPECT_EQ(record.MostFrequentlyOpened(HandleKind::kConnection)->opener.function, "twice");
   EXPECT_FALSE(record.MostFrequentlyOpened(HandleKind::kTracker));
 }

@@ -22,8 +22,7 @@ uint64_t HandleNumberIn(const TraceLine& line, HandleKind kind) {
 class HandleReader {
  public:
   void OnCall(const TraceLine& line, int64_t line_number) {
-    const std::optional<Op> op = ParseOp(line.Word(1));
-    const WrappedFunction* const function = op ? FindWrapped(*op) : nullptr;
+    const WrappedFunction* const function = FindWrapped(line.Word(1));
     if (function == nullptr) return;
     Begun call = {function, {.function = function->name, .line = line_number}, {}, {}};
     call.id = {.connection = HandleNumberIn(line, HandleKind::kConnection), .kind = function->kind};

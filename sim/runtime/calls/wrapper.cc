@@ -6,8 +6,9 @@
 namespace cmapsim {
 inline namespace runtime {
 
-CallLine::CallLine(CallWrapper& wrapper, char mark, std::optional<int64_t> call)
-    : wrapper_(wrapper), text_(call ? wrapper.BeginLine(mark) : nullptr) {
+CallLine::CallLine(CallWrapper& wrapper, char mark, std::optional<int64_t> call,
+                   ClientLibrary library)
+    : wrapper_(wrapper), library_(library), text_(call ? wrapper.BeginLine(mark) : nullptr) {
   if (text_ != nullptr) text_->Int(*call);
 }
 
@@ -30,9 +31,9 @@ CallLine& CallLine::Field(std::string_view name, int64_t number) {
   return *this;
 }
 
-CallLine& CallLine::Handle(HandleKind kind, uint64_t value, ClientLibrary library) {
+CallLine& CallLine::Handle(HandleKind kind, uint64_t value) {
   auto& numbers = wrapper_.numbers_[static_cast<size_t>(kind)];
-  const auto [at, is_new] = numbers.try_emplace({library, value});
+  const auto [at, is_new] = numbers.try_emplace({library_, value});
   if (is_new) at->second = wrapper_.NumberHandle(kind, static_cast<int64_t>(numbers.size()));
   text_->Named(WordsFor(kind).field, WordsFor(kind).prefix, at->second);
   return *this;
@@ -46,7 +47,7 @@ void CallWrapper::Begin(LibraryCall& call) {
 
 void CallWrapper::EnterLibrary(LibraryCall& call) {
   if (call.number)
-    call.injected = static_cast<cs_error_t>(BeginFaults(call.function.op, call.arguments.key));
+    call.injected = static_cast<cs_error_t>(BeginFaults(call.function.id, call.arguments.key));
   if (call.is_of_client || call.outer.function == nullptr)
     t_running_call = {&call.function, call.frame, call.arguments.opened};
 }
@@ -63,6 +64,7 @@ void CallWrapper::RecordHandles(const LibraryCall& call, cs_error_t result) {
     id.kind = function.kind;
     (function.Connects() ? id.connection : id.object) = *call.arguments.opened;
     handles_.Open(id, call.origin(), call.arguments.user_data);
+    if (call.callbacks != ConnectionCallbacks()) callbacks_by_connection_[id] = call.callbacks;
   } else if (function.Connects() && call.injected == 0 && call.arguments.opened != nullptr) {
     handles_.FailToOpen({id.library, *call.arguments.opened});
   }
@@ -82,10 +84,14 @@ void CallWrapper::BeforeJump(uintptr_t stack) {
 ClientCallback& CallWrapper::AddCallback(const LibraryCall& call, std::string_view role,
                                          void* function) {
   const HarnessScope harness;
-  ClientCallback& callback =
-      callbacks_.emplace_front(function, call.arguments.user_data, call.number);
+  ClientCallback& callback = callbacks_.emplace_front(function, call);
   OnCallbackAdded(role, callback);
   return callback;
+}
+
+ConnectionCallbacks CallWrapper::CallbacksOf(const HandleId& connection) const {
+  const auto at = callbacks_by_connection_.find(connection);
+  return at == callbacks_by_connection_.end() ? ConnectionCallbacks() : at->second;
 }
 
 int64_t CallWrapper::NumberInTrace(const HandleId& connection) const {
@@ -98,6 +104,7 @@ void CallWrapper::Reset() {
   handles_ = {};
   numbers_ = {};
   callbacks_.clear();
+  callbacks_by_connection_.clear();
 }
 
 }  // namespace runtime

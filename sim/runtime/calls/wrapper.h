@@ -34,10 +34,13 @@ namespace cmapsim {
 inline namespace runtime {
 
 class CallWrapper;
+class ClientCallback;
+
+// The callbacks that a client has passed when it opened a connection. Each may be null.
+using ConnectionCallbacks = std::array<const ClientCallback*, 3>;
 
 // The arguments of a call that matter to more than its lines in the trace.
 struct CallArguments {
-  ClientLibrary library = ClientLibrary::kCmap;
   uint64_t connection = 0;
   uint64_t object = 0;               // the iterator or tracker
   const uint64_t* opened = nullptr;  // where the call stores a new handle
@@ -57,9 +60,9 @@ struct RunningCall {
 [[gnu::tls_model("initial-exec"),
   gnu::visibility("hidden")]] inline thread_local constinit RunningCall t_running_call;
 
-// Whether this thread is in a call whose allocations the caller does not own.
-[[nodiscard]] inline bool IsLibraryAllocatingForItself() {
-  return t_running_call.function != nullptr && t_running_call.function->op != Op::kGetString;
+// Whether a thread that is in this call, which may be null, allocates what the caller does not own.
+[[nodiscard]] inline bool AllocatesForItself(const WrappedFunction* function) {
+  return function != nullptr && !function->allocates_for_caller;
 }
 
 // One call, from its beginning to its return.
@@ -73,15 +76,17 @@ struct LibraryCall {
   // The client has made it, and not the library, the harness or a signal handler that interrupts
   // the library. Only such a call has lines, faults and wrapped callbacks.
   bool is_of_client = false;
-  std::optional<int64_t> number = {};  // nothing: it has neither lines nor faults
-  cs_error_t injected = {};            // unless it is 0, the library is not called
+  std::optional<int64_t> number = {};           // nothing: it has neither lines nor faults
+  ConnectionCallbacks callbacks = {};           // of the connection that it opens
+  std::array<void*, 5> wrapped_callbacks = {};  // space for the struct that the library gets
+  cs_error_t injected = {};                     // unless it is 0, the library is not called
 
   [[nodiscard]] CallOrigin origin() const { return {function.name, return_address}; }
   // The handle that it takes, or the connection on which it opens one.
   [[nodiscard]] HandleId used() const {
     const bool opens = function.effect == HandleEffect::kOpens;
-    return {arguments.library, arguments.connection,
-            opens ? HandleKind::kConnection : function.kind, arguments.object};
+    return {function.library, arguments.connection, opens ? HandleKind::kConnection : function.kind,
+            arguments.object};
   }
   // Whether it is the library's own call for the same connection, as in cmap_initialize_map.
   [[nodiscard]] bool IsPartOfConnecting() const {
@@ -93,26 +98,31 @@ struct LibraryCall {
 // may still be in flight when its tracker is deleted.
 class ClientCallback {
  public:
-  ClientCallback(void* function, const void* user_data, std::optional<int64_t> call)
-      : function_(function), inverted_(~reinterpret_cast<uintptr_t>(user_data)), call_(call) {}
+  ClientCallback(void* function, const LibraryCall& call)
+      : function_(function),
+        inverted_(~reinterpret_cast<uintptr_t>(call.arguments.user_data)),
+        call_(call.number),
+        library_(call.function.library) {}
 
   [[nodiscard]] void* function() const { return function_; }
   // NOLINTNEXTLINE(performance-no-int-to-ptr)
   [[nodiscard]] void* user_data() const { return reinterpret_cast<void*>(~inverted_); }
   // The number of the call that has registered it.
   [[nodiscard]] std::optional<int64_t> call() const { return call_; }
+  [[nodiscard]] ClientLibrary library() const { return library_; }
 
  private:
   void* function_;
   uintptr_t inverted_;  // with a plain pointer, LeakSanitizer would miss a leak of the user data
   std::optional<int64_t> call_;
+  ClientLibrary library_;
 };
 
 // One line of a call or a callback. It is written as the harness, so that interposed calls pass
 // through. It converts to false if the trace leaves it out.
 class CallLine {
  public:
-  CallLine(CallWrapper& wrapper, char mark, std::optional<int64_t> call);
+  CallLine(CallWrapper& wrapper, char mark, std::optional<int64_t> call, ClientLibrary library);
   ~CallLine();
   CallLine(const CallLine&) = delete;
   CallLine& operator=(const CallLine&) = delete;
@@ -122,10 +132,11 @@ class CallLine {
   CallLine& Field(std::string_view name, std::string_view value);
   CallLine& Field(std::string_view name, int64_t number);
   // Adds a field such as handle=h1. Handles are numbered by their first appearance.
-  CallLine& Handle(HandleKind kind, uint64_t value, ClientLibrary library = ClientLibrary::kCmap);
+  CallLine& Handle(HandleKind kind, uint64_t value);
 
  private:
   CallWrapper& wrapper_;
+  const ClientLibrary library_;
   TraceWriter* const text_;
   const HarnessScope harness_;
 };
@@ -147,7 +158,7 @@ class CallWrapper {
   // Calls `run`, which calls the client's function. `key` is that of the event, or null.
   void RunCallback(const ClientCallback& callback, const char* key, const auto& fields,
                    const auto& run) {
-    if (CallLine line(*this, '!', callback.call()); line) fields(line);
+    if (CallLine line(*this, '!', callback.call(), callback.library()); line) fields(line);
     OnCallback(callback, key);
     const RunningCall dispatch = std::exchange(t_running_call, {});
     // A wait in the callback is not a wait of the dispatch.
@@ -155,8 +166,14 @@ class CallWrapper {
     run();
     SignalOfCall() = signal;
     t_running_call = dispatch;
-    const CallLine end(*this, '~', callback.call());
+    const CallLine end(*this, '~', callback.call(), callback.library());
   }
+
+  // The callbacks of other libraries than libcmap have no user data, so their handle identifies
+  // them. They stay known after the connection is closed, as another thread may be dispatching.
+  [[nodiscard]] ConnectionCallbacks CallbacksOf(const HandleId& connection) const;
+  // Whether this id is that of the node on which the client runs.
+  [[nodiscard]] virtual bool IsLocalNode(uint32_t /*id*/) const { return true; }
 
   [[nodiscard]] HandleRecord& handles() { return handles_; }
   [[nodiscard]] const HandleRecord& handles() const { return handles_; }
@@ -177,7 +194,7 @@ class CallWrapper {
   [[nodiscard]] virtual TraceWriter* BeginLine(char mark) = 0;
   virtual void EndLine(TraceWriter& line) { line.End(); }
   // Applies the delay of the call's faults, and returns the error that replaces the call, or 0.
-  [[nodiscard]] virtual int BeginFaults(Op function, const char* key) = 0;
+  [[nodiscard]] virtual int BeginFaults(LibraryFunction function, const char* key) = 0;
   // Raises SignalOfCall, if no wait has got it.
   virtual void EndFaults() = 0;
   // The signal of a fault, which the next wait of this thread's call gets.
@@ -195,6 +212,7 @@ class CallWrapper {
   HandleRecord handles_;
   std::array<std::map<std::pair<ClientLibrary, uint64_t>, int64_t>, kHandleWords.size()> numbers_;
   std::forward_list<ClientCallback> callbacks_;
+  std::map<HandleId, ConnectionCallbacks> callbacks_by_connection_;
 };
 
 // Each binding defines this for its own shared library.

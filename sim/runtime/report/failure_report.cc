@@ -10,6 +10,7 @@
 #include "sim/core/text.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
+#include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -77,9 +78,12 @@ std::string ArgumentsOfStep(const Step& step) {
   for (const std::string& key : step.deleted) AppendTraceKey(key, text += " deleted=");
   if (step.op == Op::kService) text.append(" action=").append(ServiceActionName(step.action));
   if (step.op == Op::kSignal) text += " signal=" + SignalName(step.signal);
-  if (step.op == Op::kMember)
-    text +=
-        " node=" + std::to_string(step.node) + (step.joined ? " status=joined" : " status=left");
+  if (IsOfGroupPeer(step.op)) text += " process=" + std::to_string(step.peer);
+  if (step.node != 0) text += " node=" + std::to_string(step.node);
+  if (step.op == Op::kMember) text += step.joined ? " status=joined" : " status=left";
+  if (step.op == Op::kCut) text += " nodes=" + form::Partitions::Text(step.partitions);
+  if (step.op == Op::kJoinGroup) AppendTraceKey(step.bytes, text += " cpg_group=");
+  if (step.op == Op::kSay) text += " len=" + std::to_string(step.bytes.size());
   return text;
 }
 

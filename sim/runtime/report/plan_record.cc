@@ -7,6 +7,7 @@
 
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
+#include "sim/plan/library_functions.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
@@ -37,7 +38,7 @@ std::optional<int64_t> FirstOccurrenceOf(const Fault& fault, size_t index, std::
   int64_t calls = 0;
   while (!trace.empty()) {
     const TraceLine line = TakeLine(trace);
-    if (counts_calls && line.mark == '>' && ParseOp(line.Word(1)) == fault.function &&
+    if (counts_calls && line.mark == '>' && line.Word(1) == WordInTrace(NameOf(fault.function)) &&
         key.Matches(ParseTraceKey(FieldIn(line.rest, "key")).value_or("")))
       ++calls;
     if (line.mark == '*' && ParseNumber<size_t>(line.Word(0)) == index)

@@ -21,21 +21,18 @@ inline namespace corosync {
 
 struct CorosyncSetup {
   CorosyncBuild build;
-  std::string shim;           // the library that injects faults of the service
-  std::string configuration;  // of all nodes
-  std::vector<ListedNode> nodes;
-  std::vector<std::string> own;  // sections for each node alone
+  std::string shim;               // the library that injects faults of the service
+  std::string configuration;      // of all nodes
+  std::vector<ListedNode> nodes;  // a program runs on the first
+  std::vector<std::string> own;   // sections for each node alone
+  std::string file = {};          // that of --config, if the configuration is from there
 
   // The corosync.conf with which a node begins.
   [[nodiscard]] std::string FileOf(size_t node) const { return configuration + own.at(node); }
   // Adds a node that is not in the nodelist. Without an address it gets one.
   void AddHost(const std::string& name, const std::string& address = {});
-  // Adds each node that the plan puts into the nodelist with `reload`, and starts with `member`.
+  // Adds each node that the plan puts into the nodelist with `reload`, and then starts.
   void AddJoiningNodes(const Plan& plan);
-  // Lets the caller connect. Root always may, and so may the simulated users of a cluster.
-  void AdmitCaller();
-  // From now on its clients have this transport.
-  void UseTransport(Transport transport);
 };
 
 // Returns the text of a corosync.conf with the changes of a `reload` step.
@@ -45,9 +42,9 @@ struct CorosyncSetup {
 [[nodiscard]] ErrorOr<CorosyncSetup> SetUpCorosync(const CorosyncBuild& build,
                                                    const std::string& configuration);
 
-// Fails if a real corosync cannot run this plan. `file` is the plan's, for the message.
-[[nodiscard]] ErrorOr<void> CheckPlanFor(const CorosyncSetup& setup, const Plan& plan,
-                                         const std::string& file);
+// Returns the setup for a program or a test with this plan, which may choose another cluster. Fails
+// if a real corosync cannot run the plan.
+[[nodiscard]] ErrorOr<CorosyncSetup> SetupForPlan(CorosyncSetup setup, const Plan& plan);
 
 // Encodes the setup as environment variables, for a test program that starts its worlds itself.
 [[nodiscard]] std::vector<std::string> VariablesOf(const CorosyncSetup& setup);

@@ -75,10 +75,16 @@ std::vector<uint32_t> CorosyncClient::Members() {
   const std::string prefix = "runtime.members.";
   std::vector<uint32_t> ids;
   for (const std::string& key : Keys(prefix).value_or(std::vector<std::string>())) {
-    if (!key.ends_with(".status") || Get(key) != R"(CS_OK string:"joined")") continue;
-    ids.push_back(static_cast<uint32_t>(std::strtoul(key.c_str() + prefix.size(), nullptr, 10)));
+    const auto id = static_cast<uint32_t>(std::strtoul(key.c_str() + prefix.size(), nullptr, 10));
+    if (key.ends_with(".status") && IsMember(id) == true) ids.push_back(id);
   }
   return ids;
+}
+
+std::optional<bool> CorosyncClient::IsMember(uint32_t id) {
+  const std::string status = Get("runtime.members." + std::to_string(id) + ".status");
+  if (!status.starts_with("CS_OK") && status != "CS_ERR_NOT_EXIST") return std::nullopt;
+  return status == R"(CS_OK string:"joined")";
 }
 
 void CorosyncClient::Disconnect() {

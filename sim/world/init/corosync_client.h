@@ -28,6 +28,8 @@ class CorosyncClient {
   [[nodiscard]] std::optional<std::vector<std::string>> Keys(const std::string& prefix);
   // The ids of the nodes that `runtime.members` calls joined.
   [[nodiscard]] std::vector<uint32_t> Members();
+  // Nothing if the daemon does not answer.
+  [[nodiscard]] std::optional<bool> IsMember(uint32_t id);
   // get, set, delete, inc, dec, initialize or finalize. Connects again if the daemon was gone.
   [[nodiscard]] std::string CarryOut(const Step& step) {
     return CarryOut(step.op, step.key, step.value);
@@ -59,7 +61,7 @@ class CorosyncClient {
   decltype(&cmap_iter_init) iter_init_ = nullptr;
   decltype(&cmap_iter_next) iter_next_ = nullptr;
   decltype(&cmap_iter_finalize) iter_finalize_ = nullptr;
-  // Declared by hand, because corosync/quorum.h needs a further package.
+  // Declared by hand, like the types in corosync_types.h.
   cs_error_t (*quorum_initialize_)(uint64_t*, void*, uint32_t*) = nullptr;
   cs_error_t (*quorum_getquorate_)(uint64_t, int*) = nullptr;
   cs_error_t (*quorum_finalize_)(uint64_t) = nullptr;

@@ -162,6 +162,13 @@ void Node::FreezeUntil(Nanos instant) const {
   Backend().FollowMachine(index_);
 }
 
+void Node::Install(const std::string& configuration) const {
+  const OnNode here(index_);
+  CallKernel(kMakeDirectories);
+  std::ofstream(std::filesystem::path(kConfigurationPath).replace_filename("authkey")) << AuthKey();
+  Configure(configuration);
+}
+
 std::string Node::Configuration() const {
   const OnNode here(index_);
   return ReadWhole(kConfigurationPath).value_or("");

@@ -61,6 +61,8 @@ class Node {
   // None of its threads runs before this instant.
   void FreezeUntil(Nanos instant) const;
 
+  // Gives a node that was added to a running world its directories, its key and this corosync.conf.
+  void Install(const std::string& configuration) const;
   [[nodiscard]] std::string Configuration() const;
   void Configure(const std::string& text) const;
   // Writes a file and its parent directories. On failure, returns false with errno set.

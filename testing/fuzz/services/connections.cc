@@ -203,7 +203,7 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any 
     }
     connection.service = ServiceOf(function);
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
-    HandlesOfInput().Open({ClientLibrary::kOfOtherService, connection.handle},
+    HandlesOfInput().Open({*LibraryOf(function), connection.handle},
                           {function, g_caller_of_service});
     for (const auto& [field, callback] : callbacks) RecordCallbackRegistered(field, callback);
     connection.state = std::move(state);
@@ -247,7 +247,7 @@ cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
     connection.is_finalized = true;
     if (connection.on_finalize != nullptr && connection.IsAlive())
       connection.on_finalize(connection);
-    HandlesOfInput().Close({ClientLibrary::kOfOtherService, connection.handle}, {function},
+    HandlesOfInput().Close({*LibraryOf(function), connection.handle}, {function},
                            /*has_succeeded=*/true);
     CloseIfUnused(connection);
     return result;

@@ -1,8 +1,8 @@
-// Part of cmapsim/test.hpp: injects faults into calls of libcmap functions.
+// Part of cmapsim/test.hpp: injects faults into calls of corosync's libraries.
 //
 //   cmapsim::OnCall(cmap_dispatch).Fail(CS_ERR_NO_MEMORY);
 //   cmapsim::OnCall(cmap_get_uint32).ForKey("nodelist.*").Nth(2).Fail(CS_ERR_TRY_AGAIN);
-//   cmapsim::OnCall(cmap_track_add).Delay(2s);
+//   cmapsim::OnCall(cpg_join).Delay(2s);
 //   cmapsim::OnCall(cmap_dispatch).Always().Signal(SIGHUP);
 //
 // See cmapsim_fail_call in cmapsim/test.h for the detailed rules.

@@ -28,6 +28,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmapsim/cluster_events.hpp>
 #include <cmapsim/gtest_adapter.hpp>
 #include <cmapsim/property_summary.hpp>
 #include <cmapsim/rapidcheck_adapter.hpp>
@@ -145,12 +146,6 @@ inline Fault FaultOf(const cmapsim_fault_row& row, int64_t nth, Delay delay) {
           std::chrono::nanoseconds(delay.ns)};
 }
 
-// Generates a uniformly distributed number below `count`, regardless of the size of the case. It
-// shrinks towards 0.
-inline rc::Gen<size_t> Below(size_t count) {
-  return rc::gen::resize(rc::kNominalSize, rc::gen::inRange<size_t>(0, count));
-}
-
 }  // namespace internal
 
 // Returns the delays and errors that the generators choose from, as strings for Inject. Each delay
@@ -217,13 +212,18 @@ inline rc::Gen<std::vector<Fault>> SomeFaults(int kinds = internal::kAllKinds) {
   return rc::gen::resize(8, rc::gen::container<std::vector<Fault>>(AnyFault(kinds)));
 }
 
-// Waits until all these faults are over, and restarts the service if one of them killed it.
-// `reconnect` is the time that the client may need to reconnect. This is a template, so that your
-// own function with the same name takes precedence.
+namespace internal {
+inline std::chrono::nanoseconds DelayOf(const Fault& fault) { return fault.delay; }
+inline std::chrono::nanoseconds DelayOf(const ClusterEvent& /*event*/) { return {}; }
+}  // namespace internal
+
+// Waits until all these faults or cluster events are over, and restarts the service if one of them
+// killed it. `reconnect` is the time that the client may need to recover from each. This is a
+// template, so that your own function with the same name takes precedence.
 template <typename Faults>
 void AwaitQuiet(const Faults& faults, std::chrono::nanoseconds reconnect = std::chrono::seconds(10)) {
   std::chrono::nanoseconds quiet = std::chrono::minutes(1);
-  for (const Fault& fault : faults) quiet += fault.delay + reconnect;
+  for (const auto& one : faults) quiet += internal::DelayOf(one) + reconnect;
   do {
     if (ServiceState() == CMAPSIM_DEAD) Start();
     Advance(quiet);

@@ -188,12 +188,58 @@ struct cmapsim_setting {
 void cmapsim_reload(const struct cmapsim_setting* settings, size_t count);
 /* Adds a node to the membership, or removes it, without changing the nodelist. If `address` is
  * NULL, it is 127.0.0.NODE. With the real corosync, these functions start and kill the daemon of
- * any node in the --config file except the first, and the node keeps its configured address. */
+ * any node in the nodelist except the local one, and the node keeps its configured address. */
 void cmapsim_join_node(uint32_t node, const char* address);
 void cmapsim_leave_node(uint32_t node);
+/* Removes several nodes in one change of the membership. */
+void cmapsim_leave_nodes(const uint32_t* nodes, size_t count);
 /* Returns 1 under `cmapsim run --corosync`, and 0 with the simulated service. It can also be called
  * outside a test body. */
 int cmapsim_is_real_corosync(void);
+
+/* Clusters ---------------------------------------------------------------------------------------
+ *
+ *   cmapsim_use_cluster(3, 2);
+ *   const int peer = cmapsim_peer_join(3, "votes", 5);
+ *   cmapsim_peer_send(peer, "vote", 4);
+ *   cmapsim_partition((const uint32_t[]){2, 0, 1, 3}, 4);
+ *
+ * These functions need `cmapsim run --corosync`. A function that changes the membership returns
+ * when all nodes have their new membership, and the client's events are pending. */
+
+/* Runs the test on one node of a cluster with the node ids 1 to `nodes`, or of the cluster in a
+ * corosync.conf. If `local_node` is 0, it is the first node. Call one of these at the start of the
+ * test, and before cmapsim_load_plan if the plan names nodes. The test body is then restarted. */
+void cmapsim_use_cluster(uint32_t nodes, uint32_t local_node);
+void cmapsim_load_config(const char* path, uint32_t local_node);
+/* Splits the network, replacing any earlier partitions. A 0 separates the ids of one partition from
+ * those of the next. Nodes that are not listed form one more partition. */
+void cmapsim_partition(const uint32_t* nodes, size_t count);
+/* Restores the network. It starts no node. */
+void cmapsim_heal(void);
+/* Kills the node's daemon, and starts it again before the other nodes have noticed. */
+void cmapsim_restart_node(uint32_t node);
+/* Returns the sorted ids of the members of the local node's partition. */
+const uint32_t* cmapsim_members(size_t* count);
+
+/* Starts a peer, which is a process on this node that joins a CPG group, and returns its number.
+ * The size is part of the name: if the client counts a null byte in cpg_name.length, count it here.
+ *
+ * These functions return when corosync has delivered their effect in the peer's partition. If its
+ * node leaves or restarts, a peer loses its connection for good. Sending then fails a unit test,
+ * and does nothing in a property or after cmapsim_allow_unreached_faults. */
+int cmapsim_peer_join(uint32_t node, const char* group, size_t group_size);
+void cmapsim_peer_send(int peer, const void* data, size_t size);
+void cmapsim_peer_leave(int peer);
+
+struct cmapsim_message {
+  uint32_t node; /* this and `pid` identify the sender */
+  uint32_t pid;
+  const char* data; /* followed by a null byte, which is not included in `size` */
+  size_t size;
+};
+/* Returns all messages that the peer has received so far, including its own, the oldest first. */
+const struct cmapsim_message* cmapsim_peer_received(int peer, size_t* count);
 
 /* The service process ------------------------------------------------------------------------- */
 
@@ -209,15 +255,16 @@ enum cmapsim_service_state {
 };
 enum cmapsim_service_state cmapsim_state(void);
 
-/* Faults in libcmap calls ------------------------------------------------------------------------
+/* Faults in library calls ------------------------------------------------------------------------
  *
  *   cmapsim_fail_call("cmap_dispatch", NULL, 1, CS_ERR_NO_MEMORY);
  *   cmapsim_fail_call("cmap_get_uint32", "nodelist.*", 2, CS_ERR_TRY_AGAIN);
- *   cmapsim_delay_call("cmap_track_add", NULL, CMAPSIM_ALWAYS, 2 * CMAPSIM_SECOND);
+ *   cmapsim_delay_call("cpg_join", NULL, CMAPSIM_ALWAYS, 2 * CMAPSIM_SECOND);
  *
- * The fault is injected into the nth matching call from now on. Calls are counted from 1, across
- * all threads and processes of the test. Calls made by libcmap or cmapsim themselves are not
- * counted, nor are those from a signal handler that interrupted libcmap.
+ * `function` is any function of libcmap, libcpg, libquorum, libvotequorum or libcfg. The fault is
+ * injected into the nth matching call from now on. Calls are counted from 1, across all threads and
+ * processes of the test. Calls made by these libraries or by cmapsim are not counted, nor are those
+ * from a signal handler that interrupted a library.
  *
  * `key` is a shell pattern that must match the call's key or prefix. NULL matches every call, and
  * is required if the function has no key argument. If two errors or two signals select the same
@@ -234,7 +281,7 @@ void cmapsim_fail_call(const char* function, const char* key, int64_t nth, int e
 void cmapsim_delay_call(const char* function, const char* key, int64_t nth, int64_t delay_ns);
 /* Sends the signal to the calling thread while the call is blocked, or otherwise as it returns. */
 void cmapsim_signal_call(const char* function, const char* key, int64_t nth, int signal);
-/* Used by OnCall. Returns the name of the libcmap function at this address, or NULL if there is
+/* Used by OnCall. Returns the name of the library function at this address, or NULL if there is
  * none. */
 const char* cmapsim_function_name(void (*function)(void));
 

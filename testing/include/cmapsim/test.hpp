@@ -18,6 +18,7 @@
 
 #include <chrono>
 #include <cmapsim/body.hpp>
+#include <cmapsim/cluster.hpp>
 #include <cmapsim/gtest_adapter.hpp>
 #include <cmapsim/on_call.hpp>
 #include <cstdint>
@@ -137,10 +138,6 @@ void Reload(const Settings& settings = {}, const Keys& removed = {}) {
   for (const auto& key : removed) all.push_back({key.c_str(), nullptr});
   cmapsim_reload(all.data(), all.size());
 }
-inline void JoinNode(uint32_t node, const std::string& address = {}) {
-  cmapsim_join_node(node, address.c_str());
-}
-inline void LeaveNode(uint32_t node) { cmapsim_leave_node(node); }
 inline bool IsRealCorosync() { return cmapsim_is_real_corosync() != 0; }
 
 inline void Kill() { cmapsim_kill(); }

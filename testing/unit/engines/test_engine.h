@@ -26,21 +26,21 @@ inline constexpr Nanos kCallTimeOfTests = 1;
 
 enum class Resource : uint8_t { kDescriptor, kThread };
 
-// For TestEngine::IsConnecting. Each engine's library has its own t_running_call.
-[[nodiscard]] inline bool IsLibraryConnecting() {
-  return t_running_call.function != nullptr && t_running_call.function->Connects();
-}
-
 class TestEngine {
  public:
   virtual ~TestEngine() = default;
 
+  // Whether the thread is in a library call whose allocations the caller does not own.
+  [[nodiscard]] bool IsAllocatingForLibcmap() { return AllocatesForItself(running_function()); }
+  // Whether the thread is in a library call that opens a connection.
+  [[nodiscard]] bool IsConnecting() {
+    return running_function() != nullptr && running_function()->Connects();
+  }
+
   // Whose code the calling thread runs. Each engine's library has its own variable for that.
   [[nodiscard]] virtual Caller& caller() = 0;
-  // Whether the thread is in a call of libcmap whose allocations the caller does not own.
-  [[nodiscard]] virtual bool IsAllocatingForLibcmap() = 0;
-  // Whether the thread is in a call of libcmap that opens a connection.
-  [[nodiscard]] virtual bool IsConnecting() = 0;
+  // The library function that the calling thread is in, or null. That variable is separate too.
+  [[nodiscard]] virtual const WrappedFunction* running_function() = 0;
   // It has the handles of the body.
   [[nodiscard]] virtual const CallWrapper& calls() = 0;
   // While it is set, the plan's schedule does not switch away from the calling thread.

@@ -68,8 +68,7 @@ class WorldEngine final : public TestEngine {
   ~WorldEngine() override { g_world_client = nullptr; }
 
   Caller& caller() override { return t_client; }
-  bool IsAllocatingForLibcmap() override { return IsLibraryAllocatingForItself(); }
-  bool IsConnecting() override { return IsLibraryConnecting(); }
+  const WrappedFunction* running_function() override { return t_running_call.function; }
   const CallWrapper& calls() override { return TheCallWrapper(); }
   bool& keeps_turn() override { return t_ignores_schedule; }
   bool IsProcessOfBody() override { return IsMainProcessOfProgram(); }

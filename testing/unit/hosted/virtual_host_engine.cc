@@ -86,8 +86,7 @@ class VirtualHostEngine final : public HostEngine {
   void CheckRead(int fd) override { RequireExactCall(host_, {SYS_read, {fd}}); }
 
   Caller& caller() override { return t_client; }
-  bool IsAllocatingForLibcmap() override { return IsLibraryAllocatingForItself(); }
-  bool IsConnecting() override { return IsLibraryConnecting(); }
+  const WrappedFunction* running_function() override { return t_running_call.function; }
   const CallWrapper& calls() override { return CallsOfCase(); }
   bool IsProcessOfBody() override { return true; }
   bool& keeps_turn() override { return host_.tasks().current().keeps_turn; }

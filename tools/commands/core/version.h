@@ -7,7 +7,7 @@
 namespace cmapsim {
 inline namespace tools {
 
-inline constexpr std::string_view kVersion = "0.18.0";
+inline constexpr std::string_view kVersion = "0.19.0";
 
 }  // namespace tools
 }  // namespace cmapsim

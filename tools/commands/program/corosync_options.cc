@@ -47,6 +47,7 @@ ErrorOr<std::optional<CorosyncSetup>> SetupOf(const RealCorosyncOptions& options
       stderr, "cmapsim: %s%s, except that cmapsim overrides the log, state and watchdog settings\n",
       option.c_str(), is_converted ? "used after conversion" : "used unchanged");
   auto setup = SetUpCorosync(*build, *text);
+  if (setup) setup->file = options.configuration;
   if (!setup || setup->nodes.size() <= kMostNodes) return setup;
   return Error(option + "has " + std::to_string(setup->nodes.size()) + " nodes; expected at most " +
                std::to_string(kMostNodes));

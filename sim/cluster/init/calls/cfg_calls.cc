@@ -4,10 +4,10 @@
 #include <cstring>
 
 #include "sim/cluster/init/calls/connection.h"
-#include "sim/cluster/init/corosync_types.h"
 #include "sim/cluster/init/links.h"
 #include "sim/cluster/init/probes/node_ids.h"
 #include "sim/cluster/init/recorder.h"
+#include "sim/world/init/corosync_types.h"
 
 namespace cmapsim {
 inline namespace init {

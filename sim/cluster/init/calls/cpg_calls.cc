@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "sim/cluster/init/calls/connection.h"
-#include "sim/cluster/init/corosync_types.h"
+#include "sim/world/init/corosync_types.h"
 #include "sim/world/init/node_backend.h"
 #include "sim/world/kernel/shared/memory.h"
 

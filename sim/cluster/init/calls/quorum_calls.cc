@@ -5,7 +5,7 @@
 #include <span>
 
 #include "sim/cluster/init/calls/connection.h"
-#include "sim/cluster/init/corosync_types.h"
+#include "sim/world/init/corosync_types.h"
 
 namespace cmapsim {
 inline namespace init {

@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/uio.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -15,7 +14,7 @@
 #include "sim/cluster/init/probes/node_ids.h"
 #include "sim/cluster/init/recorder.h"
 #include "sim/core/text.h"
-#include "sim/world/init/corosync_library.h"
+#include "sim/world/init/group_connection.h"
 
 namespace cmapsim {
 inline namespace init {
@@ -27,9 +26,8 @@ struct Request {
   bool finalizes;
 };
 
-struct GroupConnection {
-  uint64_t handle = 0;
-  int descriptor = -1;  // -1: it is closed
+struct Membership {
+  GroupConnection connection;
   bool is_in = false;
   // The last join or leave has not come back as a membership change yet. The next one waits for
   // that, because libcpg would otherwise retry it without any pause.
@@ -46,7 +44,7 @@ class MemberProcess {
     while (true) {
       for (Request request; read(requests, &request, sizeof request) == sizeof request;)
         waiting_.push_back(request);
-      for (; !waiting_.empty() && !groups_[waiting_.front().group.text()].is_changing;
+      for (; !waiting_.empty() && !Of(waiting_.front().group.text()).is_changing;
            waiting_.pop_front())
         JoinOrLeave(waiting_.front());
       std::vector<pollfd> polled = {{requests, POLLIN, 0}};
@@ -54,16 +52,14 @@ class MemberProcess {
       for (auto& [name, group] : groups_) {
         if (group.owes_message) Send(name, group);
         owes = owes || group.owes_message;
-        polled.push_back({group.descriptor, POLLIN, 0});
+        polled.push_back({group.connection.descriptor(), POLLIN, 0});
       }
       poll(polled.data(), polled.size(), owes ? kReconnect / kMillisecond : -1);
       auto next = polled.begin();
       for (auto& entry : groups_) {
         if ((++next)->revents == 0) continue;
         dispatched_ = entry.first;
-        if (cpg_.Call("cpg_dispatch", entry.second.handle, CS_DISPATCH_ALL) != CS_OK ||
-            (next->revents & POLLHUP) != 0)
-          _exit(0);
+        if (entry.second.connection.Dispatch() != CS_OK || (next->revents & POLLHUP) != 0) _exit(0);
       }
     }
   }
@@ -75,20 +71,22 @@ class MemberProcess {
   }
 
  private:
+  Membership& Of(const std::string& name) {
+    return groups_.try_emplace(name, GroupConnection(cpg_)).first->second;
+  }
+
   void JoinOrLeave(const Request& request) {
     const std::string name = request.group.text();
-    GroupConnection& group = groups_[name];
+    Membership& group = Of(name);
     if (request.joins == group.is_in) return;
     Note(node_, ev::Asks{self_, name, request.joins});
-    // Join on a new connection, because after cpg_leave corosync never lets the same one join again
-    // (docs/corosync/findings-corosync.md).
-    if (request.joins && group.descriptor >= 0) cpg_.Insist("cpg_finalize", group.handle);
-    cs_error_t result = request.joins ? Open(group) : CS_OK;
+    GroupConnection& connection = group.connection;
+    cs_error_t result = request.joins ? connection.Open(&OnMessage, &OnChange) : CS_OK;
     if (request.finalizes) {
-      result = cpg_.Insist("cpg_finalize", group.handle);
-      group = {};
+      result = connection.Close();
+      group = {connection};
     } else if (result == CS_OK) {
-      result = cpg_.Insist(request.joins ? "cpg_join" : "cpg_leave", group.handle, &request.group);
+      result = request.joins ? connection.Join(request.group) : connection.Leave(request.group);
       group.is_in = request.joins;
       group.is_changing = true;
       group.owes_message = false;
@@ -97,20 +95,9 @@ class MemberProcess {
     if (result != CS_OK) _exit(0);
   }
 
-  cs_error_t Open(GroupConnection& group) {
-    struct {
-      decltype(&OnMessage) deliver = &OnMessage;
-      decltype(&OnChange) change = &OnChange;
-    } callbacks;
-    const cs_error_t result = cpg_.Insist("cpg_initialize", &group.handle, &callbacks);
-    return result == CS_OK ? cpg_.Call("cpg_fd_get", group.handle, &group.descriptor) : result;
-  }
-
   // The text has a number and the group, so that a receiver can tell which message it has got.
-  void Send(const std::string& name, GroupConnection& group) {
-    std::string message = std::to_string(sent_ + 1) + " " + name;
-    const iovec part = {message.data(), message.size()};
-    if (cpg_.Call("cpg_mcast_joined", group.handle, kAgreed, &part, 1U) != CS_OK) return;
+  void Send(const std::string& name, Membership& group) {
+    if (group.connection.TryToSend(std::to_string(sent_ + 1) + " " + name) != CS_OK) return;
     group.owes_message = false;
     Note(node_, ev::Sends{self_, name, ++sent_});
   }
@@ -128,7 +115,7 @@ class MemberProcess {
                        size_t count, const Address* left, size_t left_count, const Address* joined,
                        size_t joined_count) {
     const std::string& name = The().dispatched_;
-    GroupConnection& group = The().groups_.at(name);
+    Membership& group = The().groups_.at(name);
     ev::Sees sees = {The().self_, name, left_count > 0 && left->reason == kNodeDown, left_count,
                      joined_count};
     for (const auto list : {std::span(left, left_count), std::span(joined, joined_count),
@@ -143,12 +130,12 @@ class MemberProcess {
     Note(The().node_, std::move(sees));
   }
 
-  const CorosyncLibrary cpg_{"libcpg.so.4"};
+  const CorosyncLibrary cpg_{kLibcpg};
   int node_ = 0;
   int64_t self_ = 0;
   int64_t sent_ = 0;
   std::deque<Request> waiting_;
-  std::map<std::string, GroupConnection> groups_;
+  std::map<std::string, Membership> groups_;
   std::string dispatched_;  // the group whose callbacks run
 };
 

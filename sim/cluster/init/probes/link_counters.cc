@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
-#include "sim/cluster/init/corosync_types.h"
 #include "sim/world/init/corosync_library.h"
+#include "sim/world/init/corosync_types.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {

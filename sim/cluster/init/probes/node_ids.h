@@ -1,8 +1,8 @@
 // Converts corosync's ids of nodes and processes to those that the events of a trace use.
 #pragma once
 
-#include "sim/cluster/init/corosync_types.h"
 #include "sim/cluster/trace/events.h"
+#include "sim/world/init/corosync_types.h"
 #include "sim/world/kernel/shared/memory.h"
 
 namespace cmapsim {

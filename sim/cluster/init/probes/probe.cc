@@ -15,12 +15,12 @@
 #include <utility>
 #include <vector>
 
-#include "sim/cluster/init/corosync_types.h"
 #include "sim/cluster/init/probes/link_counters.h"
 #include "sim/cluster/init/probes/node_ids.h"
 #include "sim/cluster/init/recorder.h"
 #include "sim/world/init/corosync_client.h"
 #include "sim/world/init/corosync_library.h"
+#include "sim/world/init/corosync_types.h"
 #include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {

@@ -10,11 +10,11 @@
 #include <map>
 #include <utility>
 
-#include "sim/cluster/init/corosync_types.h"
 #include "sim/cluster/init/recorder.h"
 #include "sim/core/sha256.h"
 #include "sim/world/init/corosync_client.h"
 #include "sim/world/init/corosync_library.h"
+#include "sim/world/init/corosync_types.h"
 #include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {

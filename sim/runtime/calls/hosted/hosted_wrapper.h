@@ -36,7 +36,7 @@ class HostedWrapper : public CallWrapper {
   TraceWriter* BeginLine(char mark) override {
     return &trace_->BeginLine(g_host->Now(), mark).By(g_host->RunningTask());
   }
-  int BeginFaults(Op function, const char* key) override {
+  int BeginFaults(LibraryFunction function, const char* key) override {
     return g_host->BeginLibcmapCall(function, key);
   }
   void EndFaults() override { g_host->EndLibcmapCall(); }

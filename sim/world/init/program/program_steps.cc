@@ -17,11 +17,13 @@
 #include "sim/plan/corosync/configuration_file.h"
 #include "sim/plan/host_calls.h"
 #include "sim/plan/operations.h"
-#include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/world/corosync/setup.h"
+#include "sim/world/init/node_links.h"
 #include "sim/world/init/program/corosync_service.h"
+#include "sim/world/init/program/membership.h"
 #include "sim/world/init/program/program_processes.h"
+#include "sim/world/init/service/listed_machine.h"
 #include "sim/world/init/virtual_time.h"
 
 namespace cmapsim {
@@ -29,30 +31,11 @@ inline namespace init {
 namespace {
 
 bool IsPeerStep(const Step& step) {
-  return step.op != Op::kService && step.op != Op::kSignal && step.op != Op::kInput &&
-         step.op != Op::kSync && step.op != Op::kMember;
+  return !HappensOutsideClient(step.op) || step.op == Op::kReload;
 }
 
 const std::vector<FirstKey>& FirstKeys(const Plan& plan) {
   return plan.keys ? *plan.keys : plan.added_keys;
-}
-
-cs_error_t ReloadAll(const std::deque<Node>& nodes, const Step& reload) {
-  for (const Node& node : nodes) node.Configure(Reloaded(node.Configuration(), reload));
-  const cs_error_t result = CorosyncClient::Reload();
-  const FirstKey own_device = {kDeviceHostKey, Value::String(kOwnDeviceHost)};
-  const bool has_device = std::ranges::count(reload.keys, own_device) > 0;
-  return result == CS_OK && has_device ? CorosyncClient::RegisterDevice() : result;
-}
-
-bool ReceiveExactly(int fd, void* bytes, size_t size) {
-  return recv(fd, bytes, size, MSG_WAITALL) == static_cast<ssize_t>(size);
-}
-
-bool IsStopped(pid_t process) {
-  return std::ranges::any_of(UsedThreads(), [process](const Thread& thread) {
-    return thread.state != State::kFree && thread.process == process && thread.stopped;
-  });
 }
 
 }  // namespace
@@ -101,13 +84,17 @@ void ProgramSteps::Run() {
       if (due->kind == kStart) ApplyToDaemon(ServiceAction::kStart, first_);
       if (due->kind == kContinue) ApplyToDaemon(ServiceAction::kContinue, first_);
     }
-    const auto next_ns = scheduler_.NextTime();
-    const Nanos wait_ns = next_ns ? std::max<Nanos>(*next_ns - TheClock().now, 0) : 0;
-    const timespec wait = ToTimespec(wait_ns);
-    std::array<pollfd, 3> polled = {
-        {{signals_, POLLIN, 0}, {link_[0], POLLIN, 0}, {requests_, POLLIN, 0}}};
-    ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);
+    stall_watch_.Check(scheduler_.NextTime() || awaited_changes_ > 0 || group_peers_.IsBusy() ||
+                       TheClock().now < state_.sync_end);
+    const Nanos next_ns =
+        std::min(scheduler_.NextTime().value_or(kNever), stall_watch_.NextTime().value_or(kNever));
+    const timespec wait = ToTimespec(std::max<Nanos>(next_ns - TheClock().now, 0));
+    std::vector<pollfd> polled = {
+        {signals_, POLLIN, 0}, {link_[0], POLLIN, 0}, {requests_, POLLIN, 0}};
+    group_peers_.AddPolled(polled);
+    ppoll(polled.data(), polled.size(), next_ns != kNever ? &wait : nullptr, nullptr);
     if (polled[1].revents != 0) AwaitPeers(0);
+    group_peers_.TakeAnswers();
     bool ends = false;
     for (signalfd_siginfo signal = {}; read(signals_, &signal, sizeof signal) == sizeof signal;) {
       ends = ends || signal.ssi_signo == SIGTERM;
@@ -122,6 +109,7 @@ void ProgramSteps::TakeStep(int64_t index) {
   const Step& step = plan_.steps[static_cast<size_t>(index)];
   if (IsPeerStep(step)) return AskPeers(index);
   AwaitPeers(1);  // keeps the steps in order; the wait is short, as a stopped daemon never answers
+  if (IsOfGroupPeer(step.op)) return AskGroupPeer(step, [](const std::string& /*answer*/) {});
   trace_.OnStep(step, "CS_OK");
   if (step.op == Op::kService || step.op == Op::kSignal) TraceProcesses();
   if (step.op == Op::kService) return ApplyToDaemon(step.action, first_);
@@ -134,34 +122,46 @@ void ProgramSteps::TakeStep(int64_t index) {
     state_.sync_end = std::max(state_.sync_end, TheClock().now + step.duration_ns);
     return;
   }
-  if (step.op != Op::kMember) return trace_.Reach(step);
-  for (Node& node : nodes_) {
-    if (node.machine().id == step.node)
-      ApplyToDaemon(step.joined ? ServiceAction::kStart : ServiceAction::kKill, node);
-  }
+  ChangesMembership(step) ? ChangeMembership(step) : trace_.Reach(step);
 }
 
-// A reload and a new member need rotations of the token before clients see their effect.
+// A reload and a change of the membership need rotations of the token before clients see them.
 void ProgramSteps::AwaitEffect(const Step& step) {
-  constexpr int kPatienceSeconds = 30;
-  const bool joins = step.op == Op::kMember && step.joined;
+  constexpr int kPatienceMs = 30'000;
   const auto acts_on_daemon = [](const Step& one) {
     return one.op == Op::kService && one.after_ns.value_or(0) == 0;
   };
   // Wait only briefly if a step may stop or kill the daemon, which would then never answer.
-  if ((step.op != Op::kReload && !joins) || std::ranges::any_of(plan_.steps, acts_on_daemon))
-    return AwaitPeers(1);
-  AwaitPeers(kPatienceSeconds * 1000);
-  CorosyncClient client = unconnected_;
-  for (int seconds = 0; joins && std::ranges::count(client.Members(), step.node) == 0; ++seconds) {
-    if (seconds == kPatienceSeconds) {
-      trace_.OnStep(step, "CS_ERR_TIMEOUT");
-      break;
-    }
-    Sleep(kSecond);
-  }
-  client.Disconnect();
+  const bool may_hang = std::ranges::any_of(plan_.steps, acts_on_daemon);
+  if (IsOfGroupPeer(step.op)) return group_peers_.TakeAnswers(kPatienceMs);
+  const bool forms = ChangesMembership(step) && step.joined;
+  if ((step.op != Op::kReload && !forms) || may_hang) return AwaitPeers(1);
+  AwaitPeers(kPatienceMs);
+  if (forms && !AwaitMemberships(nodes_, unconnected_)) trace_.OnStep(step, "CS_ERR_TIMEOUT");
   Sleep(kSecond);
+}
+
+// The line comes first, because the program may end as soon as it sees the step's effect.
+void ProgramSteps::AskGroupPeer(const Step& step, const Reply& reply) {
+  trace_.OnStep(step, "CS_OK");
+  group_peers_.Ask(step, FindNode(step.node), [this, step, reply](const std::string& result) {
+    if (result != "CS_OK") trace_.OnStep(step, result);
+    reply(result);
+  });
+}
+
+void ProgramSteps::ChangeMembership(const Step& step) {
+  if (step.op == Op::kCut || step.op == Op::kHeal)
+    return SetPartitions(partitions_ = step.partitions);
+  Node* const node = FindNode(step.node);
+  if (node == nullptr) return;
+  if (step.op == Op::kReset || !step.joined) ApplyToDaemon(ServiceAction::kKill, *node);
+  if (StartsNode(step)) ApplyToDaemon(ServiceAction::kStart, *node);
+}
+
+Node* ProgramSteps::FindNode(uint32_t id) const {
+  const auto node = std::ranges::find(nodes_, id, [](Node& one) { return one.machine().id; });
+  return node == nodes_.end() ? nullptr : &*node;
 }
 
 void ProgramSteps::ApplyToDaemon(ServiceAction action, Node& node) {
@@ -253,7 +253,7 @@ void ProgramSteps::ServePeers() {
 void ProgramSteps::RunStepAsPeer(int64_t index) {
   if (index != kFirstKeys) {
     const Step& step = plan_.steps[static_cast<size_t>(index)];
-    if (step.op == Op::kReload) return trace_.OnStep(step, CsErrorName(ReloadAll(nodes_, step)));
+    if (step.op == Op::kReload) return trace_.OnStep(step, CsErrorName(ReloadAll(step)));
     CorosyncClient& peer = peers_.try_emplace(step.peer, unconnected_).first->second;
     return trace_.OnStep(step, peer.CarryOut(step));
   }
@@ -272,75 +272,26 @@ void ProgramSteps::RunStepAsPeer(int64_t index) {
   state_.prepares = false;
 }
 
-void ProgramSteps::ListenForRequests() {
-  const sockaddr_un address = AbstractAddress(kRequestSocket + 1);
-  requests_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  // Ignore a failure here, because the program then reports that it cannot reach the service.
-  if (bind(requests_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 ||
-      listen(requests_, SOMAXCONN) != 0) {
-    close(requests_);
-    requests_ = -1;
-  }
+cs_error_t ProgramSteps::ReloadAll(const Step& reload) {
+  // A program's world has had the plan's nodes from its start, because it may be a snapshot.
+  if (TheAdopted().expected) AddListedNodes(Reloaded(first_.Configuration(), reload));
+  // NOLINTNEXTLINE(modernize-loop-convert): another thread may add nodes during a call
+  for (size_t i = 0; i < nodes_.size(); ++i)
+    nodes_[i].Configure(Reloaded(nodes_[i].Configuration(), reload));
+  const cs_error_t result = CorosyncClient::Reload();
+  const FirstKey own_device = {kDeviceHostKey, Value::String(kOwnDeviceHost)};
+  const bool has_device = std::ranges::count(reload.keys, own_device) > 0;
+  return result == CS_OK && has_device ? CorosyncClient::RegisterDevice() : result;
 }
 
-void ProgramSteps::ReadRequest() {
-  const int asker = accept4(requests_, nullptr, nullptr, SOCK_CLOEXEC);
-  char zero = 0;
-  uint32_t size = 0;
-  int64_t number = 0;
-  if (ReceiveExactly(asker, &zero, 1) && ReceiveExactly(asker, &size, sizeof size) &&
-      size > sizeof number && ReceiveExactly(asker, &number, sizeof number)) {
-    std::string bytes(size - sizeof number, '\0');
-    auto plan =
-        ReceiveExactly(asker, bytes.data(), bytes.size()) ? DecodePlan(bytes) : std::nullopt;
-    std::string answer = "error: the request has no step";
-    if (plan && !plan->steps.empty()) {
-      plan->steps.front().id = static_cast<int32_t>(number);
-      answer = AnswerRequest(plan->steps.front());
-    }
-    answer += '\n';
-    send(asker, answer.data(), answer.size(), MSG_NOSIGNAL);
+// Gives each new node of the nodelist a machine, with the files of the first node.
+void ProgramSteps::AddListedNodes(const std::string& configuration) {
+  for (const ListedNode& listed : NodesOf(configuration)) {
+    if (FindNode(listed.id) != nullptr || TheNodes().count == kMostNodes) continue;
+    const Node& node = nodes_.emplace_back(AddMachine(listed, TheNodes()));
+    SetPartitions(partitions_);
+    node.Install(first_.Configuration());
   }
-  close(asker);
-}
-
-// Starts or kills the daemon of another node, and returns when the program's node has noticed that.
-std::string ProgramSteps::ChangeMemberAndWait(const Step& step) {
-  constexpr Nanos kPatience = 5 * 60 * kSecond;
-  const auto node =
-      std::ranges::find(nodes_, step.node, [](Node& one) { return one.machine().id; });
-  if (node == nodes_.end() || &*node == &first_) return "CS_ERR_NOT_EXIST";
-  trace_.OnStep(step, "CS_OK");
-  ApplyToDaemon(step.joined ? ServiceAction::kStart : ServiceAction::kKill, *node);
-  const Nanos end_ns = TheClock().now + kPatience;
-  while ((std::ranges::count(of_adopted_.Members(), step.node) > 0) != step.joined) {
-    if (TheClock().now >= end_ns) return "CS_ERR_TIMEOUT";
-    Sleep(100 * kMillisecond);
-  }
-  return "CS_OK";
-}
-
-std::string ProgramSteps::AnswerRequest(const Step& step) {
-  if (step.op == Op::kService) {
-    trace_.OnStep(step, "CS_OK");
-    const bool was_dead = !first_.corosync().running();
-    ApplyToDaemon(step.action, first_);
-    if (was_dead &&
-        first_.corosync().running()) {  // the program may connect right after our answer
-      of_adopted_.Disconnect();
-      of_adopted_.AwaitDaemon();
-      AwaitPeers(1000);
-    }
-    return "CS_OK";
-  }
-  if (!first_.corosync().running()) return "dead";
-  if (IsStopped(first_.corosync().pid())) return "stopped";
-  if (step.op == Op::kGet) return of_adopted_.Get(*step.key);
-  if (step.op == Op::kMember) return ChangeMemberAndWait(step);
-  std::string result =
-      step.op == Op::kReload ? CsErrorName(ReloadAll(nodes_, step)) : of_adopted_.CarryOut(step);
-  trace_.OnStep(step, result);
-  return result;
 }
 
 }  // namespace init

@@ -5,8 +5,8 @@
 //   steps.BeginRun();   // what comes before the program
 //   steps.Run();        // until SIGTERM
 //
-// The program starts one second after a `reload` without `after` has finished, or after such a
-// `member` has joined.
+// The program starts one second after a `reload` without `after` has finished, or after such a step
+// has started a node or changed the links, and the memberships have formed.
 #pragma once
 
 #include <sys/types.h>
@@ -14,12 +14,16 @@
 #include <array>
 #include <deque>
 #include <map>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/core/scheduler.h"
 #include "sim/plan/plan.h"
 #include "sim/world/init/corosync_client.h"
 #include "sim/world/init/node.h"
+#include "sim/world/init/program/group_peers.h"
+#include "sim/world/init/program/stall_watch.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/init/service/service_trace.h"
 #include "sim/world/kernel/shared/memory.h"
@@ -36,22 +40,30 @@ class ProgramSteps {
   void Run();
 
  private:
+  using Reply = GroupPeers::OnAnswer;
   enum Due : uint32_t { kStep, kStart, kContinue };
   static constexpr int64_t kFirstKeys = -1;  // for the peers, in place of a step's index
 
   void TakeStep(int64_t step);
   void AwaitEffect(const Step& step);
+  void AskGroupPeer(const Step& step, const Reply& reply);
+  void ChangeMembership(const Step& step);
+  [[nodiscard]] Node* FindNode(uint32_t id) const;
   void ApplyToDaemon(ServiceAction action, Node& node);
   void TraceDaemonChange(std::string_view word);
   void ReapDaemons();
   static void NoteEnd(const Node& node);
   void StoreKeysOfDaemon();
+  [[nodiscard]] cs_error_t ReloadAll(const Step& reload);
+  void AddListedNodes(const std::string& configuration);
 
-  // The requests of an adopted process (sim/service/server/planned_service.h).
+  // The requests of an adopted process (sim/service/server/planned_service.h): program_requests.cc.
   void ListenForRequests();
   void ReadRequest();
-  [[nodiscard]] std::string AnswerRequest(const Step& step);
-  [[nodiscard]] std::string ChangeMemberAndWait(const Step& step);
+  // `reply` is called once, perhaps later or by another thread.
+  void AnswerRequest(int64_t number, const std::vector<Step>& steps, const Reply& reply);
+  void ChangeMembershipAndReply(const std::vector<Step>& steps, const Reply& reply);
+  [[nodiscard]] std::string AnswerAtOnce(int64_t number, const Step& step);
 
   // The peers run in a thread of their own, because their requests block on a stopped daemon.
   void AskPeers(int64_t step);
@@ -70,6 +82,10 @@ class ProgramSteps {
   int requests_ = -1;
   CorosyncClient of_adopted_ = unconnected_;
   std::map<int32_t, CorosyncClient> peers_;
+  GroupPeers group_peers_;
+  Partitions partitions_;
+  int awaited_changes_ = 0;  // of the membership, each with a thread that waits for it
+  StallWatch stall_watch_{nodes_};
   std::array<int, 2> link_ = {-1, -1};  // a socket pair: this thread's end, and the peers'
   int asked_ = 0;                       // steps sent to the peers and not yet done
 };

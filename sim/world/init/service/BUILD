@@ -7,6 +7,7 @@ cc_component(
     name = "service",
     deps = [
         "//sim/service/server",
+        "//sim/world/corosync",
         "//sim/world/kernel/shared",
     ],
 )

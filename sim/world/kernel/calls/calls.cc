@@ -24,6 +24,7 @@
 #include "sim/world/kernel/descriptors/timer_descriptors.h"
 #include "sim/world/kernel/descriptors/wakeups.h"
 #include "sim/world/kernel/devices/watchdog.h"
+#include "sim/world/kernel/files/layer.h"
 #include "sim/world/kernel/files/reactions.h"
 #include "sim/world/kernel/files/resolve.h"
 #include "sim/world/kernel/files/syncs.h"
@@ -242,6 +243,10 @@ long OwnCall(Call& call) {
   if (request == kGiveUp) GiveUp(call.Pointer<const char>(1));
   if (request == kLoseUnsynced) {
     LoseUnsynced();
+    return 0;
+  }
+  if (request == kMakeDirectories) {
+    MakeDirectoriesOf(Me().node);
     return 0;
   }
   if (request == kStopClosedWatchdog) {

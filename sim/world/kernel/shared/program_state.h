@@ -57,6 +57,7 @@ enum OwnRequest : uint64_t {
   kStopClosedWatchdog,  // of the calling thread's node (devices/watchdog.h)
   kOfferStop,           // the StopReason in the second argument (stops.h)
   kDeferGate,           // snapshot/gate.h
+  kMakeDirectories,     // for the calling thread's node, which is new (files/layer.h)
   kGiveUp,              // see EndWorldWithError; does not return
 };
 // Sends a request to the kernel, by the system call kOwnCall.

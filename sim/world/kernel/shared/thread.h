@@ -148,6 +148,7 @@ struct ThreadWait {
   bool only_listens;      // nothing but a signal or a new connection can end its next wait
   int raises;             // the signal of an injected fault, which is raised at its next wait
   int raises_in_libcmap;  // the same for a call of libcmap, which spans many calls of the C library
+  bool awaits_reply;      // it is in a request to corosync, whose timeouts are the library's own
   Wakeup wakeup;
   int epoll;         // the descriptor of the epoll instance in which it waits, plus 1
   uint64_t signals;  // SchedulerState::signals when it began to wait there

@@ -1,4 +1,4 @@
-// Copies of types in corosync/cpg.h, quorum.h and votequorum.h, which need further packages.
+// Copies of types in corosync/cpg.h, quorum.h and votequorum.h, for calls by CorosyncLibrary.
 #pragma once
 
 #include <corosync/corotypes.h>

@@ -1,0 +1,35 @@
+// Observes the memberships of the real daemons beside a program.
+//
+//   SetPartitions({{2}, {1, 3}});
+//   AwaitMemberships(nodes, client);
+#pragma once
+
+#include <deque>
+
+#include "sim/core/time.h"
+#include "sim/world/init/corosync_client.h"
+#include "sim/world/init/node.h"
+
+namespace cmapsim {
+inline namespace init {
+
+// For how long a step may wait for the memberships.
+inline constexpr Nanos kLongestChange = 5 * 60 * kSecond;
+
+[[nodiscard]] inline bool ChangesMembership(const Step& step) {
+  return step.op == Op::kMember || step.op == Op::kReset || step.op == Op::kCut ||
+         step.op == Op::kHeal;
+}
+
+[[nodiscard]] bool IsStopped(const Node& node);
+// Whether the node's daemon runs, and is not stopped.
+[[nodiscard]] bool IsActive(const Node& node);
+
+// Waits until the members of each active daemon are the active daemons that it can reach, and its
+// services have synchronised. Nodes that are not in the nodelist do not count. Returns false after
+// kLongestChange. Other threads may change the cluster meanwhile.
+[[nodiscard]] bool AwaitMemberships(const std::deque<Node>& nodes,
+                                    const CorosyncClient& unconnected);
+
+}  // namespace init
+}  // namespace cmapsim
