@@ -70,8 +70,11 @@ std::optional<HandleNotes> NotesForRun() {
 }
 
 // The count is in shared memory, so that the command gets it however the process ends.
-void CountConnections(const LibraryCall& call) {
-  if (!IsMainProcessOfProgram() || call.IsPartOfConnecting()) return;
+// cpg_finalize closes its connection even if its request to corosync fails.
+void CountConnections(const LibraryCall& call, cs_error_t result) {
+  const bool has_effect =
+      call.function.Disconnects() ? result != CS_ERR_BAD_HANDLE : result == CS_OK;
+  if (!has_effect || !IsMainProcessOfProgram() || call.IsPartOfConnecting()) return;
   auto& left = g_world_client->shared.connections_left;
   if (call.function.Connects()) {
     ++left;
@@ -120,7 +123,7 @@ class WorldWrapper final : public CallWrapper {
   void AfterLibrary(const LibraryCall& call, cs_error_t result, const AtEntry& entry) {
     if (!InWorld()) return;
     if (entry.misuse) has_misuse_ = result == CS_ERR_BAD_HANDLE;
-    if (result == CS_OK) CountConnections(call);
+    CountConnections(call, result);
     if (result == CS_ERR_BAD_HANDLE) NoteWrongHandle(call, entry);
     if (call.is_of_client) RunningThread().awaits_reply = false;
     if (call.is_of_client && call.function.op) CountFailedCallAsBusy(call, result, entry.work);

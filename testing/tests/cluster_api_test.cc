@@ -130,6 +130,33 @@ CMAPSIM_TEST(Cluster, ANodeThatAReloadHasAddedJoins) {
   EXPECT_EQ(client.messages, Texts{"7:here"});
 }
 
+CMAPSIM_TEST(Cluster, ANodeRestartsRightAfterItsStart) {
+  cmapsim::UseCluster(3, /*local_node=*/2);
+  cmapsim::RestartNode(1);
+  EXPECT_LT(cmapsim::Now(), 10s);
+}
+
+CMAPSIM_TEST(Cluster, AReloadReachesEachPartition) {
+  cmapsim::UseCluster(2);
+  cmapsim::Partition({{2}});
+  cmapsim::Reload({{"nodelist.node.2.nodeid", uint32_t{3}},
+                   {"nodelist.node.2.name", "string:\"late\""},
+                   {"nodelist.node.2.ring0_addr", "string:\"late\""}});
+  cmapsim::Heal();
+  cmapsim::JoinNode(3);
+  EXPECT_EQ(cmapsim::Members(), (Nodes{1, 2, 3}));
+}
+
+TEST(Cluster, ARemovedNodeLeavesAndCannotJoin) {
+  const std::string report = FailureOf([] {
+    cmapsim::UseCluster(2);
+    cmapsim::Reload({}, {"nodelist.node.1."});
+    cmapsim::LeaveNode(2);
+    if (cmapsim::Members() == Nodes{1}) cmapsim::JoinNode(2);
+  });
+  EXPECT_TRUE(Has(report, "invalid node id 2"));
+}
+
 TEST(Cluster, ComesFromAFileWithAnyLineEnds) {
   const std::string path = testing::TempDir() + "/pair.conf";
   std::ofstream(path) << "\xef\xbb\xbftotem {\r\n version: 2\r\n cluster_name: pair\r\n}\r\n"

@@ -37,6 +37,7 @@ PYTHONPATH=$PWD/testing/bindings PYTHONDONTWRITEBYTECODE=1 expect 0 '3 passed' \
 test_case "AddressSanitizer finds a read behind a peer's message"
 ends 0 gcc -g -fsanitize=address -DAS_TEST -Itesting/include -o "$work/test" $source testing/libcmapsim_test.a -lcpg
 expect 1 heap-buffer-overflow "${real[@]}" "$work/test" 2
+EMPTY=1 expect 1 heap-buffer-overflow "${real[@]}" "$work/test" 2
 expect 0 'node 1 says vote, then 0' "${real[@]}" "$work/test" 1
 
 test_case 'a plan for a program'
@@ -55,4 +56,12 @@ echo 'totem {
 expect 2 'remove one' "$cmapsim" run --corosync --config="$work/one.conf" "$plan" -- "$work/program"
 search 1 'injected into cpg_join, which returns CS_ERR_...' sweep --corosync "$plan" \
   --faults='service.reply.error*' -- "$work/program"
+
+test_case 'a failed cpg_finalize leaves no connection open'
+write_plan 'faults:
+  - {fault: service.process.kill, nth: 2}
+steps:
+  - {op: join_group, node: 1, cpg_group: g}
+  - {op: say, after: 1s, message: vote}'
+expect 0 'node 1 says vote' "$cmapsim" run --strict --corosync "$plan" -- "$work/program"
 finish

@@ -169,7 +169,8 @@ TEST(WrongOnCall, RefusesWrongArguments) {
   ExpectMessage("expected an error", [] { OnCall(cmap_get).Fail(CS_OK); });
   ExpectMessage("negative", [] { OnCall(cmap_get).Delay(-1s); });
   ExpectMessage("unknown signal", [] { OnCall(cmap_get).Signal(0); });
-  ExpectMessage("a libcmap function", [] { OnCall(NotOfLibcmap).Fail(CS_ERR_BUSY); });
+  ExpectMessage("a function of corosync's libraries",
+                [] { OnCall(NotOfLibcmap).Fail(CS_ERR_BUSY); });
   ExpectMessage("did you mean \"cmap_dispatch\"",
                 [] { cmapsim_fail_call("cmap_dispach", nullptr, 1, CS_ERR_BUSY); });
 }

@@ -25,7 +25,8 @@ static void receive(void* node) {
   if (cpg_initialize(&handle, &callbacks) != CS_OK) exit(1);
   if (cpg_join(handle, &group) != CS_OK) abort();
 #ifdef AS_TEST
-  cmapsim_peer_send(cmapsim_peer_join((uint32_t)atoi(node), "g", 1), "vote", 4);
+  const size_t size = getenv("EMPTY") == NULL ? 4 : 0;
+  cmapsim_peer_send(cmapsim_peer_join((uint32_t)atoi(node), "g", 1), "vote", size);
 #endif
   while (g_messages == 0) {
     if (cpg_dispatch(handle, CS_DISPATCH_ONE) != CS_OK) exit(1);

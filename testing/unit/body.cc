@@ -215,8 +215,8 @@ void Body::AwaitService(const char* function_name) {
     const Nanos waited_ns = Now() - begin_ns;
     if (waited_ns >= most_ns) {
       FailForMisuse(function_name,
-                    "the service is paused, so its keys cannot be changed; call cmapsim_continue "
-                    "(Continue in C++) first");
+                    "the service is paused, so its keys and members cannot be changed; call "
+                    "cmapsim_continue (Continue in C++) first");
     }
     engine_.Sleep(std::max(waited_ns / 4, kMillisecond));
   }

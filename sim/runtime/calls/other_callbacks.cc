@@ -1,5 +1,6 @@
 #include "sim/runtime/calls/other_callbacks.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <cstring>
 #include <memory>
@@ -69,7 +70,9 @@ std::unique_ptr<char, FreeAsHarness> CopyForSanitizer(const void* message, size_
   if (&__asan_address_is_poisoned == nullptr) return nullptr;
   const HarnessScope harness;
   const bool is_local = TheCallWrapper().IsLocalNode(node);
-  auto* const copy = static_cast<char*>(std::malloc(size + (is_local ? 1 : 0)));
+  // A block always has a byte, so OnMessage passes the end of that byte for an empty message.
+  auto* const copy =
+      static_cast<char*>(std::malloc(std::max<size_t>(size + (is_local ? 1 : 0), 1)));
   if (copy != nullptr) std::memcpy(copy, message, size);
   if (copy != nullptr && is_local) copy[size] = '\0';
   return std::unique_ptr<char, FreeAsHarness>(copy);
@@ -78,11 +81,12 @@ std::unique_ptr<char, FreeAsHarness> CopyForSanitizer(const void* message, size_
 void OnMessage(cpg_handle_t handle, const cpg_name* group, uint32_t node, uint32_t pid,
                void* message, size_t size) {
   const auto copy = CopyForSanitizer(message, size, node);
+  if (copy) message = copy.get() + (size == 0 && !TheCallWrapper().IsLocalNode(node) ? 1 : 0);
   CallClient(kDeliver,
              CMAPSIM_ADD(Field("group", GroupText(group))
                              .Field("from", EntryText(cpg_address{node, pid, 0}))
                              .Field("len", static_cast<int64_t>(size))),
-             handle, group, node, pid, copy ? static_cast<void*>(copy.get()) : message, size);
+             handle, group, node, pid, message, size);
 }
 
 void OnGroupChange(cpg_handle_t handle, const cpg_name* group, const cpg_address* members,

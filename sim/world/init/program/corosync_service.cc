@@ -16,6 +16,7 @@
 
 #include "sim/world/corosync/nodelist.h"
 #include "sim/world/init/corosync_client.h"
+#include "sim/world/init/program/membership.h"
 #include "sim/world/init/program/program_steps.h"
 #include "sim/world/init/program/service_plan.h"
 #include "sim/world/init/service/corosync_state.h"
@@ -129,6 +130,7 @@ int ServeCorosync(int ready, int input) {
   const size_t listed = NodesOf(nodes.front().Configuration()).size();
   for (size_t i = 0; i < listed; ++i) StartDaemon(nodes.at(i));
   if (!AwaitReady(nodes, static_cast<int>(listed), client)) return 1;
+  if (listed > 1 && TheAdopted().expected) AwaitSecondHeartbeat(client);
   // Read the plan only now: until here no fault or step matters, and no client is connected.
   const Plan plan = AwaitPlan(ready);
   if (NeedsShim(plan) && !CorosyncStateOf(TheMemory()).attached) {

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <map>
+#include <string>
 #include <vector>
 
+#include "sim/core/text.h"
 #include "sim/world/corosync/nodelist.h"
 #include "sim/world/init/node_links.h"
 #include "sim/world/init/virtual_time.h"
@@ -24,12 +26,13 @@ std::vector<const Node*> ListedNodes(const std::deque<Node>& nodes) {
   return listed;
 }
 
-bool HasExpectedMembers(const Node& node, const std::vector<const Node*>& listed,
-                        CorosyncClient& client) {
+bool HasExpectedMembers(const Node& node, const std::deque<Node>& nodes,
+                        const std::vector<const Node*>& listed, CorosyncClient& client) {
   const OnNode there(node.index());
-  return std::ranges::all_of(listed, [&](const Node* other) {
-    return client.IsMember(other->machine().id) ==
-           (IsActive(*other) && CanTalk(node.index(), other->index()));
+  return std::ranges::all_of(nodes, [&](const Node& other) {
+    return client.IsMember(other.machine().id) ==
+           (std::ranges::count(listed, &other) > 0 && IsActive(other) &&
+            CanTalk(node.index(), other.index()));
   });
 }
 
@@ -44,13 +47,26 @@ bool IsStopped(const Node& node) {
 
 bool IsActive(const Node& node) { return node.corosync().running() && !IsStopped(node); }
 
+bool IsListed(const std::deque<Node>& nodes, uint32_t id) {
+  return std::ranges::any_of(ListedNodes(nodes),
+                             [id](const Node* node) { return node->machine().id == id; });
+}
+
+void AwaitSecondHeartbeat(const CorosyncClient& unconnected) {
+  CorosyncClient client = unconnected;
+  const std::string answer = client.Get("runtime.config.totem.interface.0.knet_ping_interval");
+  client.Disconnect();
+  const std::string_view interval_ms = std::string_view(answer).substr(answer.find(':') + 1);
+  Sleep(ParseNumber<Nanos>(interval_ms).value_or(0) * kMillisecond);
+}
+
 bool AwaitMemberships(const std::deque<Node>& nodes, const CorosyncClient& unconnected) {
   std::map<int, CorosyncClient> clients;  // by the index of the node
   const auto all_agree = [&] {
     const std::vector<const Node*> listed = ListedNodes(nodes);
     return std::ranges::all_of(listed, [&](const Node* node) {
       CorosyncClient& client = clients.try_emplace(node->index(), unconnected).first->second;
-      return !IsActive(*node) || HasExpectedMembers(*node, listed, client);
+      return !IsActive(*node) || HasExpectedMembers(*node, nodes, listed, client);
     });
   };
   const Nanos end_ns = TheClock().now + kLongestChange;

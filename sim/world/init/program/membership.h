@@ -26,10 +26,16 @@ inline constexpr Nanos kLongestChange = 5 * 60 * kSecond;
 [[nodiscard]] bool IsActive(const Node& node);
 
 // Waits until the members of each active daemon are the active daemons that it can reach, and its
-// services have synchronised. Nodes that are not in the nodelist do not count. Returns false after
-// kLongestChange. Other threads may change the cluster meanwhile.
+// services have synchronised. A node that is not in the nodelist must not be a member. Returns false
+// after kLongestChange. Other threads may change the cluster meanwhile.
 [[nodiscard]] bool AwaitMemberships(const std::deque<Node>& nodes,
                                     const CorosyncClient& unconnected);
+
+// knet notices a node's restart by its heartbeats. If a daemon is restarted before its second one,
+// the other nodes drop its new packets as duplicates. Call this after daemons have started.
+void AwaitSecondHeartbeat(const CorosyncClient& unconnected);
+
+[[nodiscard]] bool IsListed(const std::deque<Node>& nodes, uint32_t id);
 
 }  // namespace init
 }  // namespace cmapsim

@@ -65,7 +65,8 @@ void ProgramSteps::AnswerRequest(int64_t number, const std::vector<Step>& steps,
   for (const Step& step : steps) {
     for (const uint32_t id : NodesNamedBy(step)) {
       const Node* const node = FindNode(id);
-      if (node == nullptr || (node == &first_ && step.op == Op::kMember))
+      if (node == nullptr || (node == &first_ && step.op == Op::kMember) ||
+          (StartsNode(step) && !IsListed(nodes_, id)))
         return reply("CS_ERR_NOT_EXIST " + std::to_string(id));
     }
   }
@@ -87,6 +88,7 @@ void ProgramSteps::ChangeMembershipAndReply(const std::vector<Step>& steps, cons
   ++awaited_changes_;
   std::thread([this, started, reply] {
     const bool has_formed = AwaitMemberships(nodes_, unconnected_);
+    if (has_formed && !started.empty() && IsActive(first_)) AwaitSecondHeartbeat(unconnected_);
     const auto has_ended = [](const Node* node) { return HasEndedByItself(*node); };
     --awaited_changes_;
     reply(std::ranges::any_of(started, has_ended) ? "the node's daemon has exited after its start"

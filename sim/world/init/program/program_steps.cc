@@ -279,6 +279,17 @@ cs_error_t ProgramSteps::ReloadAll(const Step& reload) {
   for (size_t i = 0; i < nodes_.size(); ++i)
     nodes_[i].Configure(Reloaded(nodes_[i].Configuration(), reload));
   const cs_error_t result = CorosyncClient::Reload();
+  // That request reaches only the local partition. The others would later refuse a new node.
+  for (size_t i = 1; i < nodes_.size() && result == CS_OK; ++i) {
+    const auto has_reached = [&](const Node& earlier) {
+      return IsActive(earlier) && CanTalk(earlier.index(), nodes_[i].index());
+    };
+    if (!IsActive(nodes_[i]) || !IsListed(nodes_, nodes_[i].machine().id) ||
+        std::any_of(nodes_.begin(), nodes_.begin() + static_cast<ptrdiff_t>(i), has_reached))
+      continue;
+    const OnNode there(nodes_[i].index());
+    static_cast<void>(CorosyncClient::Reload());
+  }
   const FirstKey own_device = {kDeviceHostKey, Value::String(kOwnDeviceHost)};
   const bool has_device = std::ranges::count(reload.keys, own_device) > 0;
   return result == CS_OK && has_device ? CorosyncClient::RegisterDevice() : result;
