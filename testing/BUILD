@@ -279,7 +279,6 @@ sh_test(
 
 cc_binary(
     name = "cluster_api_tests",
-    testonly = 1,
     srcs = ["tests/cluster_api_test.cc"],
     linkopts = [
         "-lcfg",
@@ -306,6 +305,33 @@ sh_test(
         "//testing/bindings:libcmapsim_test.so",
         "//testing/bindings:pytest_cmapsim.py",
         "//testing/include:header_files",
+        "//tools:cmapsim",
+        "//tools/tests:run_testing.sh",
+        "@system//:corosync_daemon",
+    ],
+    tags = NO_SANITIZER,
+)
+
+cc_binary(
+    name = "services_differential",
+    testonly = 1,
+    srcs = ["tests/services_differential.cc"],
+    linkopts = [
+        "-lcfg",
+        "-lcpg",
+        "-lquorum",
+        "-lvotequorum",
+    ],
+    deps = [":testing"],
+)
+
+sh_test(
+    name = "services_test",
+    size = "small",
+    srcs = ["tests/services_test.sh"],
+    data = [
+        "tests/services_client.c",
+        ":services_differential",
         "//tools:cmapsim",
         "//tools/tests:run_testing.sh",
         "@system//:corosync_daemon",

@@ -293,8 +293,10 @@ class ProgramSubject : public SweepSubject {
       PassOver(first.faults.back(), after);
     }
     tried.seconds = [this, after, until = record->counts,
-                     alike = AlikePoints(run.trace, record->counts, baseline_.likeness)] {
-      return TrialsMatchingGlob(FaultTrialsOf(baseline_, after, until, alike, options_.unfair));
+                     alike = AlikePoints(run.trace, record->counts, baseline_.likeness),
+                     others = OtherRequests(run.trace)] {
+      return TrialsMatchingGlob(
+          FaultTrialsOf(baseline_, after, until, alike, others, options_.unfair));
     };
   }
 

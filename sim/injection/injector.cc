@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "sim/injection/own_calls.h"
-#include "sim/plan/library_functions.h"
+#include "sim/plan/corosync/library_functions.h"
 #include "sim/plan/occurrences.h"
 
 namespace cmapsim {

@@ -75,7 +75,7 @@ inline constexpr uint8_t kNoTraits = 0;
 inline constexpr uint8_t kOfLibrary = 1;     // a function of the library: "cmap_" and the name
 inline constexpr uint8_t kOnConnection = 2;  // takes the handle of a connection
 inline constexpr uint8_t kByPeerToo = 4;     // another client of the service may take the step
-inline constexpr uint8_t kNeedsDaemons = 8;  // the simulated service cannot take the step
+inline constexpr uint8_t kNeedsCluster = 8;  // the keys of CMAP cannot express the step
 inline constexpr uint8_t kOfGroupPeer = 16;  // a process in a CPG group takes the step
 }  // namespace op_trait
 
@@ -92,7 +92,7 @@ struct OperationRow {
 // In the order of the enumerators.
 inline constexpr auto kOperations = [] {
   using op_trait::kByPeerToo;
-  using op_trait::kNeedsDaemons;
+  using op_trait::kNeedsCluster;
   using op_trait::kNoTraits;
   using op_trait::kOfGroupPeer;
   using op_trait::kOfLibrary;
@@ -138,8 +138,8 @@ inline constexpr auto kOperations = [] {
 [[nodiscard]] constexpr bool PeerMay(Op op) {
   return (RowOf(op).traits & op_trait::kByPeerToo) != 0;
 }
-[[nodiscard]] constexpr bool NeedsDaemons(Op op) {
-  return (RowOf(op).traits & op_trait::kNeedsDaemons) != 0;
+[[nodiscard]] constexpr bool NeedsCluster(Op op) {
+  return (RowOf(op).traits & op_trait::kNeedsCluster) != 0;
 }
 [[nodiscard]] constexpr bool IsOfGroupPeer(Op op) {
   return (RowOf(op).traits & op_trait::kOfGroupPeer) != 0;

@@ -96,15 +96,15 @@ CMAPSIM_OPERATION(kSync, "sync", kOfCluster, kNothing, kNoTraits,
 CMAPSIM_OPERATION(kFork, "fork", kOfProcess, kNothing, kNoTraits, 0, 0)
 CMAPSIM_OPERATION(kOpenFiles, "open_files", kOfProcess, kNothing, kNoTraits, 0, 0)
 
-// Operations on a cluster of real daemons.
-CMAPSIM_OPERATION(kCut, "cut", kOfCluster, kNothing, kNeedsDaemons,
+// Operations that need more of a cluster than its keys.
+CMAPSIM_OPERATION(kCut, "cut", kOfCluster, kNothing, kNeedsCluster,
     Fields(kBy, kAfter), Fields(kNodes))
-CMAPSIM_OPERATION(kHeal, "heal", kOfCluster, kNothing, kNeedsDaemons, Fields(kBy, kAfter), 0)
-CMAPSIM_OPERATION(kReset, "reset", kOfCluster, kNothing, kNeedsDaemons,
+CMAPSIM_OPERATION(kHeal, "heal", kOfCluster, kNothing, kNeedsCluster, Fields(kBy, kAfter), 0)
+CMAPSIM_OPERATION(kReset, "reset", kOfCluster, kNothing, kNeedsCluster,
     Fields(kBy, kAfter), Fields(kNode))
-CMAPSIM_OPERATION(kJoinGroup, "join_group", kOfCluster, kNothing, kNeedsDaemons | kOfGroupPeer,
+CMAPSIM_OPERATION(kJoinGroup, "join_group", kOfCluster, kNothing, kNeedsCluster | kOfGroupPeer,
     Fields(kBy, kAfter, kProcess), Fields(kNode, kCpgGroup))
-CMAPSIM_OPERATION(kSay, "say", kOfCluster, kNothing, kNeedsDaemons | kOfGroupPeer,
+CMAPSIM_OPERATION(kSay, "say", kOfCluster, kNothing, kNeedsCluster | kOfGroupPeer,
     Fields(kBy, kAfter, kProcess), Fields(kMessage))
-CMAPSIM_OPERATION(kLeaveGroup, "leave_group", kOfCluster, kNothing, kNeedsDaemons | kOfGroupPeer,
+CMAPSIM_OPERATION(kLeaveGroup, "leave_group", kOfCluster, kNothing, kNeedsCluster | kOfGroupPeer,
     Fields(kBy, kAfter, kProcess), 0)

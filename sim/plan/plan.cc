@@ -93,10 +93,10 @@ bool IsOnlySimulated(const Plan& plan) {
                              [](const Step* step) { return IsOnlySimulated(*step); });
 }
 
-std::string PartThatNeedsDaemons(const Plan& plan) {
+std::string PartThatNeedsCluster(const Plan& plan) {
   if (plan.cluster != PlannedCluster()) return "`cluster`";
   for (const Step* const step : StepsById(plan)) {
-    if (NeedsDaemons(step->op))
+    if (NeedsCluster(step->op))
       return "step " + std::to_string(step->id) + " (" + std::string(OpName(step->op)) + ")";
   }
   return {};

@@ -231,13 +231,18 @@ struct Schedule {
   bool operator==(const Schedule&) const = default;
 };
 
-// The cluster in which a program runs. Without `nodes` and `config`, it is that of the command line.
+// The cluster in which a program runs. Without `nodes` and `config`, it is that of the command
+// line.
 struct PlannedCluster {
   uint32_t nodes = 0;       // their ids count from 1
   std::string config;       // the text of a corosync.conf
   uint32_t local_node = 0;  // the id of the program's node; 0: the first in the nodelist
   bool operator==(const PlannedCluster&) const = default;
 };
+
+inline constexpr std::string_view kWhyNoVotequorum =
+    "corosync refused a connection to votequorum, because its configuration has no quorum "
+    "provider; set `quorum.provider` to corosync_votequorum";
 
 struct Plan {
   uint64_t seed = 0;
@@ -283,13 +288,17 @@ struct Plan {
 [[nodiscard]] bool IsOnlySimulated(const Plan& plan);
 [[nodiscard]] bool IsOnlySimulated(const Step& step);
 
-// The first part of the plan that the simulated service cannot run, such as "step 2 (cut)". Empty:
-// there is none.
-[[nodiscard]] std::string PartThatNeedsDaemons(const Plan& plan);
+// The first part of the plan that needs more of a cluster than its keys, such as "step 2 (cut)".
+// Empty: there is none.
+[[nodiscard]] std::string PartThatNeedsCluster(const Plan& plan);
 // The ids in the step's fields `node` and `nodes`.
 [[nodiscard]] std::vector<uint32_t> NodesNamedBy(const Step& step);
 [[nodiscard]] inline bool StartsNode(const Step& step) {
   return step.op == Op::kReset || (step.op == Op::kMember && step.joined);
+}
+[[nodiscard]] inline bool ChangesMembership(const Step& step) {
+  return step.op == Op::kMember || step.op == Op::kReset || step.op == Op::kCut ||
+         step.op == Op::kHeal;
 }
 // Explains why these are no valid partitions. Empty: they are valid.
 [[nodiscard]] std::string ProblemOfPartitions(const Partitions& partitions);

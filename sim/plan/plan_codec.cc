@@ -6,7 +6,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "sim/plan/library_functions.h"
+#include "sim/plan/corosync/library_functions.h"
 
 // The format is a magic number and the plan. A struct is a set of bits, followed by members. Each
 // bit says whether a member differs from its default, and only those are written. So most steps

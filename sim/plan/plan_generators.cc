@@ -1,6 +1,6 @@
 #include "sim/plan/plan_generators.h"
 
-#include "sim/plan/library_functions.h"
+#include "sim/plan/corosync/library_functions.h"
 #include "sim/plan/yaml/plan_forms.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

@@ -208,7 +208,7 @@ void ParseProgramNotes(const WorldMemory& world, RunResult& run) {
     std::string_view rest = line;
     const std::string_view word = TakeTo(rest, " ");
     if (word == "told") AddIfNew(rest, run.told);
-    if (word == "refused") AddIfNew(rest, run.refused);
+    if (word == "lacks-votequorum") run.lacks_votequorum = true;
     if (word == "corosync-failed") run.corosync_failed = true;
     run.notes.append(line).append("\n");
   }

@@ -22,12 +22,12 @@ struct RunResult {
   // The simulated service's keys when the program ended, for DecodePlan. Empty without
   // Recording::keys, or after a crash or a kill.
   std::string encoded_keys;
-  uint32_t connections_left = 0;     // that the program had not closed when it ended by itself
-  std::vector<std::string> refused;  // services of corosync that it asked for in vain
-  bool missed_events = false;        // it tracks keys and had events, but never dispatched
-  std::vector<std::string> frames;   // of a crash: "0x1234 /path/of/module", the innermost first
-  std::vector<std::string> told;     // sentences for the user
-  std::string log;                   // a line for each system call
+  uint32_t connections_left = 0;    // that the program had not closed when it ended by itself
+  bool lacks_votequorum = false;    // it asked for that service, but there is no quorum provider
+  bool missed_events = false;       // it tracks keys and had events, but never dispatched
+  std::vector<std::string> frames;  // of a crash: "0x1234 /path/of/module", the innermost first
+  std::vector<std::string> told;    // sentences for the user
+  std::string log;                  // a line for each system call
   std::string notes;  // as in sim/world/kernel/shared/program_state.h, without keys and trackers
   int crash = 0;      // the signal by which a process of the program has crashed first
   int status = 0;     // of an own first process, as from wait

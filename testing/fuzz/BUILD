@@ -19,7 +19,7 @@ cc_library(
     deps = [
         "//sim/plan/fairness",
         "//sim/runtime/elf",
-        "//sim/service/cmap",
+        "//sim/service/model",
         "//testing/include:headers",
         "@system//:corosync_headers",
     ],

@@ -123,9 +123,9 @@ for mode in follow death; do
 done
 write_plan 'added_keys: [{key: nodelist.node.0.nodeid, value: uint32:7}]
 steps: []'
-CMAPSIM_FUZZ_PLAN=$work/plan.yaml fuzz 2 services 10 -- reload
+CMAPSIM_FUZZ_PLAN=$work/plan.yaml fuzz 2 services 10 -- zero_copy
 says 'node 7 is node1'
-says 'do not simulate: corosync_cfg_reload_config;'
+says 'do not simulate: cpg_zcb_free;'
 CMAPSIM_FUZZ_PLAN=$work/missing fuzz 2 services 10
 
 test_case "a hand-written target may exit and use GLib's default context"

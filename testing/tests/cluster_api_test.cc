@@ -1,5 +1,5 @@
 // Tests partitions, peers, cluster events and faults in other libraries than libcmap.
-// cluster_api_test.sh runs them beside real daemons.
+// cluster_api_test.sh runs them with the simulated corosync and with real daemons.
 #include <corosync/cfg.h>
 #include <corosync/cpg.h>
 #include <corosync/quorum.h>
@@ -157,6 +157,28 @@ TEST(Cluster, ARemovedNodeLeavesAndCannotJoin) {
   EXPECT_TRUE(Has(report, "invalid node id 2"));
 }
 
+CMAPSIM_TEST(Cluster, NodesThatWereKilledRestart) {
+  cmapsim::UseCluster(2);
+  cmapsim::Kill();
+  cmapsim::RestartNode(1);
+  corosync_cfg_handle_t cfg = 0;
+  ASSERT_EQ(corosync_cfg_initialize(&cfg, nullptr), CS_OK);
+  if (!cmapsim::IsRealCorosync()) {  // a real daemon's exit with 255 counts as its failure
+    EXPECT_EQ(corosync_cfg_kill_node(cfg, 2, "test"), CS_OK);
+    cmapsim::JoinNode(2);
+    cmapsim::Advance(1min);
+  }
+  corosync_cfg_finalize(cfg);
+  EXPECT_EQ(cmapsim::Members(), (Nodes{1, 2}));
+}
+
+CMAPSIM_TEST(Cluster, ListsAJoiningNodeIfTheTestHasNoNodelist) {
+  if (cmapsim::IsRealCorosync()) GTEST_SKIP();
+  cmapsim::JoinNode(2);
+  cmapsim::Reload({{"totem.token", uint32_t{5000}}});
+  EXPECT_EQ(Client().view, (Nodes{1, 2}));
+}
+
 TEST(Cluster, ComesFromAFileWithAnyLineEnds) {
   const std::string path = testing::TempDir() + "/pair.conf";
   std::ofstream(path) << "\xef\xbb\xbftotem {\r\n version: 2\r\n cluster_name: pair\r\n}\r\n"
@@ -249,7 +271,7 @@ TEST(Peer, FailsTheTestIfItCannotSend) {
 
 TEST(Cluster, NamesAWrongArgument) {
   EXPECT_TRUE(Has(FailureOf([] { cmapsim::UseCluster(3, 4); }), "there is no node 4"));
-  EXPECT_TRUE(Has(FailureOf([] { cmapsim::Partition({{1}, {9}}); }), "invalid node id 9"));
+  EXPECT_TRUE(Has(FailureOf([] { cmapsim::Partition({{9}}); }), "invalid node id 9"));
   EXPECT_TRUE(Has(FailureOf([] { cmapsim::Partition({{1}, {1}}); }), "node 1 is listed twice"));
   EXPECT_TRUE(Has(FailureOf([] { cmapsim::LoadConfig("none.conf"); }), "none.conf: No such file"));
   EXPECT_TRUE(Has(FailureOf([] {
@@ -279,6 +301,25 @@ CMAPSIM_TEST(OtherLibraries, HaveFaultsAndTraces) {
                                  " callback=cpg_confchg_fn handle=h2 group=g members=1/",
                                  " CS_OK node=1\n", " function=corosync_cfg_local_get"})
     EXPECT_TRUE(Has(cmapsim::Trace(), line));
+}
+
+CMAPSIM_TEST(OtherLibraries, GetFaultsOfTheService) {
+  Client client;
+  char byte = 'b';
+  const iovec part = {&byte, 1};
+  cmapsim::Inject("service.multicast.refuse");
+  EXPECT_EQ(cpg_mcast_joined(client.cpg, CPG_TYPE_AGREED, &part, 1), CS_ERR_TRY_AGAIN);
+  cmapsim::Inject("service.event.delay, delay: 5s");
+  EXPECT_EQ(cpg_mcast_joined(client.cpg, CPG_TYPE_AGREED, &part, 1), CS_OK);
+  cmapsim::Advance(4s);
+  EXPECT_EQ(client.Dispatch().messages, Texts());
+  cmapsim::Advance(2s);
+  EXPECT_EQ(client.Dispatch().messages, Texts{"1:b"});
+  cmapsim::Inject("service.reply.error, error: CS_ERR_TRY_AGAIN");
+  EXPECT_EQ(cpg_leave(client.cpg, &Client::kGroup), CS_ERR_TRY_AGAIN);
+  cmapsim::Kill();
+  int is_quorate = 0;
+  EXPECT_EQ(quorum_getquorate(client.quorum, &is_quorate), CS_ERR_LIBRARY);
 }
 
 CMAPSIM_TEST(OtherLibraries, CallTheCallbacksOfEachModel) {

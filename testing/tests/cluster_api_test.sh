@@ -10,7 +10,6 @@ source=testing/tests/reads_messages.c
 test_case 'the tests in C++'
 export RC_PARAMS='seed=1 max_success=4'
 expect 0 PASSED "${real[@]}" testing/cluster_api_tests --gtest_filter='-*.ShrinkTo*'
-RC_PARAMS='seed=1' expect 0 PASSED testing/cluster_api_tests --gtest_filter='*.ShrinkTo*'
 
 test_case 'an ordinary user'
 as_user=()
@@ -24,8 +23,8 @@ for directory in "$work/one" "$work/two"; do
 done
 ends 0 cmp "$work"/one/*.trace "$work"/two/*.trace
 
-test_case 'the simulated service refuses'
-expect 2 'needs real daemons' testing/cluster_api_tests --gtest_filter='*.SplitsAndMerges'
+test_case 'the same tests with the simulated corosync'
+RC_PARAMS='seed=1 max_success=100' expect 0 PASSED testing/cluster_api_tests --gtest_filter='-Blocked.Ends*'
 
 test_case 'pytest'
 python=python3
@@ -48,13 +47,13 @@ steps:
   - {op: say, after: 1s, message: vote}'
 plan=--plan=$work/plan.yaml
 expect 0 'node 1 says vote' "$cmapsim" run --corosync "$plan" -- "$work/program"
-expect 2 'needs real daemons; add --corosync' "$cmapsim" run "$plan" -- "$work/program"
+expect 0 'node 1 says vote' "$cmapsim" run "$plan" -- "$work/program"
 expect 2 'only with a program' "$cmapsim" replay "$work/plan.yaml"
 echo 'totem {
   version: 2
 }' >"$work/one.conf"
 expect 2 'remove one' "$cmapsim" run --corosync --config="$work/one.conf" "$plan" -- "$work/program"
-search 1 'injected into cpg_join, which returns CS_ERR_...' sweep --corosync "$plan" \
+search 1 'injected into cpg_join, which returns CS_ERR_...' sweep "$plan" \
   --faults='service.reply.error*' -- "$work/program"
 
 test_case 'a failed cpg_finalize leaves no connection open'

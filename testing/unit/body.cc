@@ -20,6 +20,7 @@
 #include "sim/runtime/calls/jumps.h"
 #include "sim/runtime/defects/library_defects.h"
 #include "sim/runtime/report/plan_record.h"
+#include "sim/service/model/configured_keys.h"
 #include "sim/world/corosync/setup.h"
 #include "testing/unit/coverage.h"
 #include "testing/unit/engines/world_engine.h"
@@ -94,6 +95,7 @@ void Body::Run(void (*body)(void* context), void* context) {
     if (g_current != nullptr && g_current->JumpLeavesBody(stack)) g_current->End("exit longjmp");
   };
   if (plan_ != Plan()) reports_.Note(CMAPSIM_NOTE_STEPS, RecordOf(plan_));
+  UseConfigurationOfCommand();
   engine_.WithholdFaultsIf([](size_t index, const Fault& fault) {
     return g_current != nullptr && g_current->WithholdsFault(index, fault);
   });
@@ -404,8 +406,6 @@ void Body::UsePlan(const char* function_name, std::string_view text, std::string
     }
   }
   for (const Fault& fault : plan->faults) RefuseIfUninjectable(fault);
-  if (const std::string part = PartThatNeedsDaemons(*plan); !part.empty())
-    RequireDaemons(std::string(name) + ": " + part);
   SwitchToPlan(function_name, std::string(name) + ": ", *std::move(plan));
 }
 
@@ -418,9 +418,14 @@ void Body::SwitchToPlan(const char* function_name, const std::string& origin, Pl
   if (const auto corosync = SetupFromEnvironment()) {
     if (const auto setup = SetupForPlan(*corosync, plan); !setup)
       FailForMisuse(function_name, origin + setup.error());
+  } else if (const auto valid = model::CheckCluster(plan.cluster); !valid) {
+    FailForMisuse(function_name, origin + valid.error());
   }
-  const ErrorOr<bool> has_begun =
-      plan.cluster == plan_.cluster ? engine_.BeginPlan(plan) : ErrorOr<bool>(false);
+  if (has_cluster_of_command_ && !plan_.cluster.config.empty() && plan.cluster != plan_.cluster)
+    FailForMisuse(function_name,
+                  origin + "both the test and --config define the nodes; remove one");
+  const bool needs_daemons = engine_.HasRealCorosync() && plan.cluster != plan_.cluster;
+  const ErrorOr<bool> has_begun = needs_daemons ? ErrorOr<bool>(false) : engine_.BeginPlan(plan);
   if (!has_begun) FailForMisuse(function_name, has_begun.error());
   if (!*has_begun) {
     std::string bytes;

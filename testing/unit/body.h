@@ -99,7 +99,9 @@ class Body {
 
   [[noreturn]] void FailForMisuse(const char* function_name, const std::string& problem);
   // Ends the test program with status 2 unless the service is the real corosync.
-  void RequireDaemons(const std::string& what);
+  void UseConfigurationOfCommand();
+  std::string AskWhenSettled(int64_t question);
+  void CheckAnswerToChange(const char* function_name, const Step& step, const std::string& answer);
   void RequireStartOfTest(const char* function_name, bool is_repeated);
   // Makes `plan` that of the test. That may start the body again in a new world.
   // `origin` begins its error messages.
@@ -131,6 +133,7 @@ class Body {
   Plan plan_;
   bool has_given_plan_ = false;  // by a call in this run of the body
   bool has_given_cluster_ = false;
+  bool has_cluster_of_command_ = false;  // from --config, for the simulated corosync
   std::map<int, Peer> peers_;
   std::vector<uint32_t> members_;  // the answer of Members
   int32_t steps_ = 0;              // the steps that the body has added to those of the plan

@@ -1,35 +1,44 @@
 // The part of Body that controls the cluster and the processes in its CPG groups.
 #include <algorithm>
+#include <cstdlib>
 #include <string>
 #include <utility>
 
+#include "sim/core/lists.h"
 #include "sim/core/text.h"
-#include "sim/preload/guest/service_requests.h"
-#include "sim/world/init/service/corosync_state.h"
+#include "sim/service/server/endpoint.h"
+#include "sim/world/corosync/configuration.h"
 #include "testing/unit/body.h"
 
 namespace cmapsim {
 inline namespace unit {
 namespace {
 
-constexpr std::string_view kNoSuchNode = "CS_ERR_NOT_EXIST ";
+constexpr std::string_view kNoSuchNode = "CS_ERR_NOT_EXIST";
 
-std::string MessageOnNode(std::string_view answer) {
-  return "invalid node id " + std::string(answer.substr(kNoSuchNode.size())) +
-         "; expected a node in the cluster's nodelist";
+// Real daemons add the id to their answer.
+std::string MessageOnNode(std::string_view answer, const std::vector<uint32_t>& named) {
+  std::string ids(Trimmed(answer.substr(kNoSuchNode.size())));
+  if (ids.empty()) {
+    for (const uint32_t id : named) AddListed(ids, std::to_string(id), " or ");
+  }
+  return "invalid node id " + ids + "; expected a node in the cluster's nodelist";
 }
 
 }  // namespace
 
-void Body::RequireDaemons(const std::string& what) {
-  if (engine_.HasRealCorosync()) return;
-  reports_.MarkRefused();
-  Fail("", 0, what + " needs real daemons; run the tests with `cmapsim run --corosync -- PROGRAM`");
+void Body::UseConfigurationOfCommand() {
+  const char* const text = std::getenv(kConfigurationVariable);
+  if (text == nullptr) return;
+  const TestCall call;
+  has_cluster_of_command_ = true;
+  Plan plan = plan_;
+  plan.cluster.config = text;
+  SwitchToPlan("--config", "", std::move(plan));
 }
 
 void Body::UseCluster(const char* function_name, const PlannedCluster& cluster) {
   const TestCall call;
-  RequireDaemons(function_name);
   RequireStartOfTest(function_name,
                      std::exchange(has_given_cluster_, true) && cluster != plan_.cluster);
   if (cluster == plan_.cluster) return;  // the body has been started again for it
@@ -38,29 +47,43 @@ void Body::UseCluster(const char* function_name, const PlannedCluster& cluster) 
   SwitchToPlan(function_name, "", std::move(plan));
 }
 
+// Real daemons answer a step only when they have settled.
+std::string Body::AskWhenSettled(int64_t question) {
+  std::string answer = engine_.Ask(question, Step());
+  for (Nanos waited_ns = 0; answer == server::kUnsettled; answer = engine_.Ask(question, Step())) {
+    const Nanos pause_ns = std::max(waited_ns / 4, 2 * kMillisecond);
+    engine_.Sleep(pause_ns);
+    waited_ns += pause_ns;
+  }
+  return answer;
+}
+
+void Body::CheckAnswerToChange(const char* function_name, const Step& step,
+                               const std::string& answer) {
+  // If corosync rejects the new file, a client sees that in config.reload_status.
+  if (answer == "CS_OK" || (step.op == Op::kReload && answer == "CS_ERR_INVALID_PARAM")) return;
+  if (!answer.starts_with(kNoSuchNode)) FailForMisuse(function_name, answer);
+  FailForMisuse(function_name, MessageOnNode(answer, NodesNamedBy(step)) +
+                                   (step.op == Op::kMember ? ", other than the local one" : ""));
+}
+
 void Body::ChangeCluster(const char* function_name, std::vector<Step> steps) {
   const TestCall call;
   if (steps.empty()) return;
-  const Op op = steps.front().op;
-  if (NeedsDaemons(op)) RequireDaemons(function_name);
-  if (!engine_.HasRealCorosync() && steps.size() > 1) {
-    for (const Step& step : steps) ChangeCluster(function_name, {step});
-    return;
-  }
-  const std::string answer = SendChange(function_name, steps);
-  // If corosync rejects the new file, a client sees that in config.reload_status.
-  if (answer == "CS_OK" || (op == Op::kReload && answer == "CS_ERR_INVALID_PARAM")) return;
-  if (!answer.starts_with(kNoSuchNode)) FailForMisuse(function_name, answer);
-  FailForMisuse(function_name,
-                MessageOnNode(answer) + (op == Op::kMember ? ", other than the local one" : ""));
+  if (engine_.HasRealCorosync())
+    return CheckAnswerToChange(function_name, steps.front(), SendChange(function_name, steps));
+  for (const Step& step : steps)
+    CheckAnswerToChange(function_name, step, SendChange(function_name, {step}));
+  // A restart of the local node leaves it dead for a millisecond.
+  if (AskWhenSettled(server::kAsksIfSettled) == "dead" && steps.front().op == Op::kReset)
+    engine_.Sleep(2 * kMillisecond);
 }
 
 std::span<const uint32_t> Body::Members() {
   const TestCall call;
   const char* const name = "cmapsim_members";
-  RequireDaemons(name);
   AwaitService(name);
-  const std::string answer = RequestSteps({Step()}, kAsksForMembers);
+  const std::string answer = AskWhenSettled(server::kAsksForMembers);
   std::string_view ids = answer;
   if (TakeTo(ids, " ") != "CS_OK" && !MayServiceHaveDied()) {
     FailForMisuse(name,
@@ -83,8 +106,9 @@ Body::Peer& Body::FindPeer(const char* function_name, int peer) {
 
 // A property cannot know which nodes its generated events have stopped.
 void Body::CheckAnswerOfPeer(const char* function_name, uint32_t node, const std::string& answer) {
-  if (answer == "CS_OK") return;
-  if (answer.starts_with(kNoSuchNode)) FailForMisuse(function_name, MessageOnNode(answer));
+  // A paused simulated service takes the step when it continues.
+  if (answer == "CS_OK" || answer == "stopped") return;
+  if (answer.starts_with(kNoSuchNode)) FailForMisuse(function_name, MessageOnNode(answer, {node}));
   if (answer != "CS_ERR_LIBRARY") FailForMisuse(function_name, "the peer's call failed: " + answer);
   if (allows_unreached_faults_ || reports_.HasNote(CMAPSIM_NOTE_PROPERTY)) return;
   FailForMisuse(function_name,
@@ -96,7 +120,6 @@ void Body::CheckAnswerOfPeer(const char* function_name, uint32_t node, const std
 int Body::StartPeer(Step join) {
   const TestCall call;
   const char* const name = "cmapsim_peer_join";
-  RequireDaemons(name);
   join.peer = peers_.empty() ? 1 : peers_.rbegin()->first + 1;
   for (const Step& step : plan_.steps) {
     if (IsOfGroupPeer(step.op)) join.peer = std::max(join.peer, step.peer + 1);
@@ -126,7 +149,7 @@ std::span<const cmapsim_message> Body::ReceivedBy(int number) {
   question.op = Op::kGet;
   question.peer = number;
   question.context = peer.messages.size();
-  const std::string answer = RequestSteps({question}, kAsksForMessages);
+  const std::string answer = engine_.Ask(server::kAsksForMessages, question);
   std::string_view rest = answer;
   if (TakeTo(rest, " ") != "CS_OK") FailForMisuse(name, answer);
   for (size_t index = question.context; !rest.empty(); ++index) {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/plan/corosync/library_functions.h"
 #include "sim/plan/host_calls.h"
-#include "sim/plan/library_functions.h"
 #include "sim/plan/plan.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

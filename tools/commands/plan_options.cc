@@ -101,14 +101,18 @@ ErrorOr<Plan> ReadPlan(const std::string& path, std::vector<std::string>* notes)
 ErrorOr<Plan> PlanOfText(const std::string& text, const std::string& path,
                          std::vector<std::string>* notes) {
   auto plan = ParseAnyPlan(text, path, notes);
-  const std::string part = plan ? PartThatNeedsDaemons(*plan) : "";
+  const std::string part = plan ? PartThatNeedsCluster(*plan) : "";
   if (part.empty()) return plan;
-  return Error(path + ": " + part + " can be used only with a program and --corosync");
+  return Error(path + ": " + part + " can be used only with a program");
+}
+
+ErrorOr<Plan> ReadPlanWithCluster(const std::string& path, std::vector<std::string>* notes) {
+  return TextOfPlanFile(path).and_then(
+      [&](const std::string& text) { return ParseAnyPlan(text, path, notes); });
 }
 
 ErrorOr<Plan> ReadProgramPlan(const std::string& path, std::vector<std::string>* notes) {
-  auto plan = TextOfPlanFile(path).and_then(
-      [&](const std::string& text) { return ParseAnyPlan(text, path, notes); });
+  auto plan = ReadPlanWithCluster(path, notes);
   if (!plan) return plan;
   if (auto fits = CheckPlanSuitsProgram(*plan, path); !fits) return Error(fits.error());
   return plan;

@@ -43,6 +43,10 @@ void AddPlanOptions(CommandLine& command, PlanOptions& options);
 [[nodiscard]] ErrorOr<Plan> PlanOfText(const std::string& text, const std::string& path,
                                        std::vector<std::string>* notes = nullptr);
 
+// Like ReadPlan, but the plan may also have a `cluster` and the steps that need one.
+[[nodiscard]] ErrorOr<Plan> ReadPlanWithCluster(const std::string& path,
+                                                std::vector<std::string>* notes = nullptr);
+
 // Reads a plan for a program. It may only have steps of others, because the program is the client.
 [[nodiscard]] ErrorOr<Plan> ReadProgramPlan(const std::string& path,
                                             std::vector<std::string>* notes = nullptr);

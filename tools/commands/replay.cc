@@ -101,11 +101,13 @@ ErrorOr<Replayed> ReplayProgram(const ReplayOptions& options) {
   const auto debugger = Debugger::Make(options.debug);
   if (!debugger) return Error(debugger.error());
   if (auto file = FindProgram(options.program.front()); !file) return Error(file.error());
-  const auto plan = ReadProgramPlan(options.run.plan);
+  auto plan = ReadProgramPlan(options.run.plan);
   if (!plan) return Error(plan.error());
+  const RealCorosyncOptions service = {options.run.target.corosync, options.configuration};
+  if (auto added = AddSimulatedCluster(service, *plan); !added) return Error(added.error());
   const auto bounds = BoundsOf(BoundOptions(), *plan, false);
   if (!bounds) return Error(bounds.error());
-  const auto corosync = SetupOf({options.run.target.corosync, options.configuration});
+  const auto corosync = SetupOf(service);
   if (!corosync) return Error(corosync.error());
   auto world = PrepareWorld({options.run.plan, {}, options.program, *corosync}, *plan);
   if (!world) return Error(world.error());

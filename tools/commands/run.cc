@@ -21,6 +21,7 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/runtime/calls/handle_notes.h"
+#include "sim/world/corosync/configuration.h"
 #include "sim/world/environment.h"
 #include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/isolation/isolation.h"
@@ -120,12 +121,7 @@ std::vector<std::string> NotesOf(const RunOptions& options, const PlanReview& re
         "the program added a tracker but never read an event; call cmap_dispatch when the "
         "descriptor from cmap_fd_get is readable");
   }
-  std::string services;
-  for (const std::string& name : run.refused) AddListed(services, name);
-  if (!services.empty()) {
-    notes.push_back("the program tried to use other corosync services (" + services +
-                    "), but only CMAP is simulated; use --corosync to get all services");
-  }
+  if (run.lacks_votequorum) notes.emplace_back(kWhyNoVotequorum);
   if (run.connections_left > 0) {
     notes.push_back(std::to_string(run.connections_left) +
                     (run.connections_left == 1 ? " connection was" : " connections were") +
@@ -293,6 +289,8 @@ int Run(const CommandLine& line, RunOptions options) {
   auto plan = options.plan.empty() ? Plan() : ReadProgramPlan(options.plan, &options.notes_on_file);
   if (!plan) return FailWith(plan.error());
   if (options.seed) plan->seed = *options.seed;
+  if (auto added = AddSimulatedCluster(options.corosync, *plan); !added)
+    return FailWith(added.error());
   auto bounds = BoundsOf(options.bounds, *plan, options.real_time);
   if (!bounds) return FailWith(bounds.error());
   auto variables = VariablesOf(options);
@@ -312,6 +310,8 @@ int Run(const CommandLine& line, RunOptions options) {
            "--env=CMAPSIM_TESTS=1 to avoid the restart");
   }
   if (auto kept = line.CheckRules({{kWithTestProgram, true}}); !kept) return FailWith(kept.error());
+  if (!plan->cluster.config.empty())
+    variables->push_back(std::string(kConfigurationVariable) + "=" + plan->cluster.config);
   return RunOwnTests(options, *file, std::move(*variables), /*is_wrapper=*/!has_tests);
 }
 

@@ -22,6 +22,7 @@
 #include "sim/core/text.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/plan.h"
+#include "sim/service/model/configured_keys.h"
 #include "sim/service/server/planned_service.h"
 #include "sim/world/sandbox/isolation/isolation.h"
 #include "tools/commands/commands.h"
@@ -78,15 +79,18 @@ ErrorOr<void> CheckServedPlan(const Plan& plan, const std::string& file) {
 ErrorOr<server::PlannedServiceOptions> ServiceOptionsOf(const ServeOptions& options) {
   server::PlannedServiceOptions service;
   if (!options.plan.empty()) {
-    auto plan = ReadPlan(options.plan);
+    auto plan = ReadPlanWithCluster(options.plan);
     if (!plan) return Error(std::move(plan.error()));
     if (auto fits = CheckServedPlan(*plan, options.plan); !fits) return Error(fits.error());
+    if (auto valid = model::CheckCluster(plan->cluster); !valid)
+      return Error(options.plan + ": " + valid.error());
     service.plan = std::move(*plan);
   }
   if (!options.transport.empty()) {
     service.plan.transport = options.transport == "shm" ? Transport::kShm : Transport::kSocket;
   }
   service.name = options.name;
+  service.serves_others = !options.command.empty() || options.name == "cmap";
   service.control = options.control;
   service.say = &PrintServiceMessage;
   service.conclude = [](const Plan& plan, std::string_view trace) {
@@ -101,7 +105,8 @@ int ServeInThisProcess(const server::PlannedServiceOptions& options) {
   PrintServiceMessage("serving " + options.name + " over " +
                       std::string(TransportName(options.plan.transport)) +
                       " until this process is terminated");
-  return service.Run() ? kConforms : kProblem;
+  if (service.Run()) return kConforms;
+  return service.refusal().empty() ? kProblem : FailWith(service.refusal());
 }
 
 int StatusOf(const std::string& program, const IsolatedEnd& end) {
@@ -123,7 +128,6 @@ int ServeCommand(server::PlannedServiceOptions options, const std::vector<std::s
   const auto program = FindProgram(command.front());
   if (!program) return FailWith(program.error());
   if (options.control.empty()) options.control = kOwnControl;
-  options.alone = true;
   const ServiceCompanion service(options);
   const auto isolation =
       Isolation::Enter({.companion = std::cref(service), .companion_first = true});

@@ -34,8 +34,9 @@ void ServiceCompanion::operator()(
   const auto begun = service->Start();
   ready(begun ? "" : begun.error());
   const bool has_crashed = begun && !service->Run();
+  const bool has_refused = service->refusal().copy(message_, kCompanionMessageSize - 1) > 0;
   service.reset();  // removes its files
-  CheckInvariant(!has_crashed, "the simulated service crashed");
+  CheckInvariant(!has_crashed || has_refused, "the simulated service crashed");
 }
 
 ErrorOr<void> ServiceCompanion::Check() const {

@@ -4,6 +4,7 @@
 
 #include "conformance/programs/runner/program_file.h"
 #include "conformance/programs/runner/program_kind.h"
+#include "sim/service/model/configured_keys.h"
 #include "sim/world/environment.h"
 
 namespace cmapsim {
@@ -30,8 +31,8 @@ ErrorOr<PreparedWorld> PrepareWorld(const WorldOptions& options, const Plan& pla
     auto setup = SetupForPlan(*options.corosync, plan);
     if (!setup) return Error(options.plan_file + ": " + setup.error());
     spec.corosync = *std::move(setup);
-  } else if (const std::string part = PartThatNeedsDaemons(plan); !part.empty()) {
-    return Error(options.plan_file + ": " + part + " needs real daemons; add --corosync");
+  } else if (const auto valid = model::CheckCluster(plan.cluster); !valid) {
+    return Error(options.plan_file + ": " + valid.error());
   }
   const auto program = FindExecutable(options.program.front());
   if (!program) return Error(program.error());

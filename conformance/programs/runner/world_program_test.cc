@@ -214,8 +214,7 @@ TEST(WorldProgram, ARunEndsWithTheKeysThatItHasSet) {
   EXPECT_GT(program->RunsFrom(kFunction), 2);
 }
 
-// The service's leader, which refuses the clients of other services, sleeps through most runs.
-TEST(WorldProgram, AConnectionToTheLeaderAtTheEndOfARunIsUndone) {
+TEST(WorldProgram, AConnectionToAnotherServiceAtTheEndOfARunIsUndone) {
   const char* const script = R"perl(
     sub ask { connect S, pack("S x a107", AF_UNIX, shift) or die }
     # Once a client has left, nobody wakes the leader to ask for the keys.
@@ -224,6 +223,7 @@ TEST(WorldProgram, AConnectionToTheLeaderAtTheEndOfARunIsUndone) {
     socket T, AF_UNIX, SOCK_STREAM, 0 or ask("cfg"), exit;
     socket T, AF_UNIX, SOCK_STREAM, 0 or exit;
     ask("cpg");
+    syswrite S, pack("l x4 l x4 l x4", -1, 24, 8192);
     print sysread S, $_, 1)perl";
   const auto program = Make("/usr/bin/perl", {"-MSocket", "-e", script}, kFirstCmapCall);
   const auto with_fault_at = [](int nth) {
@@ -235,7 +235,6 @@ TEST(WorldProgram, AConnectionToTheLeaderAtTheEndOfARunIsUndone) {
     EXPECT_EQ(ExpectAsAfresh(*program, with_fault_at(nth)).ending.text, "exit 0");
     const ProgramOutcome next = program->Run(with_fault_at(99)).value();
     EXPECT_EQ(next.output, "1");
-    EXPECT_EQ(next.refused, "cpg");
   }
   EXPECT_EQ(program->RunsFrom(kFunction), 4);
 }

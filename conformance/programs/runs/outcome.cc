@@ -133,8 +133,8 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
       outcome.blocks = ParseNumber<int64_t>(line).value_or(0);
     } else if (word == "leaked") {
       outcome.leaks.push_back(ParseLeakNote(line));
-    } else if (word == "refused") {
-      if (outcome.refused.empty()) outcome.refused = line;
+    } else if (word == "lacks-votequorum") {
+      outcome.lacks_votequorum = true;
     } else if (word == "corosync-failed") {
       outcome.corosync_failed = line;
     } else if (word == "logged") {

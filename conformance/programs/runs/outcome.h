@@ -91,7 +91,7 @@ struct ProgramOutcome {
   int64_t log_messages = 0;  // the number of messages to syslog, of any priority
   bool listens = false;      // the program has opened a socket for requests
   std::vector<FirstCallAtSite> places;  // filled only by ProgramRunner::FindPlaces
-  std::string refused;                  // the first service of corosync that is not simulated
+  bool lacks_votequorum = false;        // as in RunResult
   std::string lacking_call;             // the first of its system calls that a world lacks
   bool seeks_systemd = false;           // one of its processes has looked for systemd
   std::vector<HandleMisuse> misuses;

@@ -27,11 +27,6 @@ std::string LastLine(const ProgramOutcome& run) {
   return {};
 }
 
-std::string NoteOnRefusedService(const ProgramOutcome& run) {
-  return "the program tried to use corosync's " + run.refused +
-         " service, but only CMAP is simulated; use --corosync to get all services";
-}
-
 // A program that looks for systemd may not need it, so this only follows other advice.
 std::string AdviceOnSystemd(const ProgramOutcome& run) {
   if (!run.seeks_systemd) return {};
@@ -105,7 +100,7 @@ std::string WhyUnfit(const ProgramOutcome& run, const std::vector<int>& exits) {
     fails += "; the sandbox does not support the system call " + run.lacking_call +
              ", which returned ENOSYS";
   }
-  if (!run.refused.empty() && EndsItself(run)) return fails + "; " + NoteOnRefusedService(run);
+  if (run.lacks_votequorum && EndsItself(run)) return fails + "; " + std::string(kWhyNoVotequorum);
   if (run.ending.kind == EndingKind::kExit)
     return fails + AdviceOnExit(run, exits) + AdviceOnSystemd(run);
   if (run.ending.signal == SIGTERM) return {};  // the program has no handler
@@ -165,7 +160,7 @@ std::string AdviceForServers() {
 
 std::string WhyUnused(const ProgramOutcome& run) {
   if (HasServiceRequest(run.trace)) return {};
-  if (!run.refused.empty()) return NoteOnRefusedService(run);
+  if (run.lacks_votequorum) return std::string(kWhyNoVotequorum);
   if (run.listens) return "the program never calls libcmap: " + AdviceForServers();
   return "the program never calls libcmap, so no CMAP fault can affect it; check its arguments and "
          "the --plan. If it is a daemon, run it in the foreground" +
@@ -181,8 +176,8 @@ std::vector<std::string> NotesAbout(const ProgramOutcome& run) {
         (place.empty() ? "" : ", the first in " + place) +
         "; only additional leaks count as findings. Use `cmapsim run` to see the full report");
   }
-  if (!run.refused.empty()) {
-    notes.push_back(NoteOnRefusedService(run));
+  if (run.lacks_votequorum) {
+    notes.push_back(std::string(kWhyNoVotequorum));
   } else if (!HasServiceRequest(run.trace)) {
     notes.push_back(WhyUnused(run));
   }

@@ -129,7 +129,8 @@ Value AlternateValue(const Value& value) {
 }  // namespace
 
 std::vector<Trial> FaultTrialsOf(const Baseline& baseline, const Occurrences& after,
-                                 const Occurrences& until, const AlikePoints& alike, bool unfair) {
+                                 const Occurrences& until, const AlikePoints& alike,
+                                 const OtherRequests& others, bool unfair) {
   FaultChoice choice;
   choice.robustness = unfair;
   choice.wrong_service = unfair;
@@ -137,6 +138,7 @@ std::vector<Trial> FaultTrialsOf(const Baseline& baseline, const Occurrences& af
   std::vector<Trial> trials;
   for (Fault& fault : FaultsAfter(after, until, choice)) {
     if ((!unfair && !IsFair(fault)) || alike.Has(fault)) continue;
+    if (!baseline.real_corosync && others.Exclude(fault)) continue;
     // The delay must be long enough that the next change comes before the call.
     if (fault.kind == FaultKind::kHostDelay && baseline.change_ns > 0) {
       fault.delay_ns = baseline.change_ns + kSecond;
@@ -162,7 +164,8 @@ std::vector<Trial> FaultTrialsIn(const Baseline& baseline, std::string_view trac
       alike.Keep(place.call, program.empty() ? place.nth_of_first : place.nth);
     }
   }
-  std::vector<Trial> trials = FaultTrialsOf(baseline, {}, counts, alike, unfair);
+  std::vector<Trial> trials =
+      FaultTrialsOf(baseline, {}, counts, alike, OtherRequests(trace), unfair);
   if (const auto early = EarlyCallsIn(trace)) {
     std::erase_if(trials, [&early](const Trial& trial) {
       return early->Has(trial.faults.front()) && !HitsStartOfProcess(trial.faults.front());

@@ -15,6 +15,7 @@
 #include "conformance/judge/baseline/run_record.h"
 #include "conformance/programs/runs/baseline.h"
 #include "conformance/programs/trials/skipped_points.h"
+#include "conformance/programs/trials/uninjectable.h"
 #include "conformance/sweep/engine.h"
 #include "sim/core/error_or.h"
 #include "sim/plan/plan.h"
@@ -30,10 +31,10 @@ inline namespace programs {
                                           bool unfair);
 
 // Returns a trial for each fault at the points behind `after`, up to `until`. `alike` tells which
-// points of the same run are left out as repetitions.
+// points of the same run are left out as repetitions, and `others` has its requests.
 [[nodiscard]] std::vector<Trial> FaultTrialsOf(const Baseline& baseline, const Occurrences& after,
                                                const Occurrences& until, const AlikePoints& alike,
-                                               bool unfair);
+                                               const OtherRequests& others, bool unfair);
 
 // Counts the fault points of the baseline's run.
 [[nodiscard]] ErrorOr<Occurrences> CountOccurrences(const Baseline& baseline,

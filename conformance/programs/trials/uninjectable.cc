@@ -1,6 +1,7 @@
 #include "conformance/programs/trials/uninjectable.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <string_view>
 
@@ -58,6 +59,26 @@ UninjectableFaults UninjectableFaultsOf(const ProgramOutcome& run) {
                     " defines malloc itself, as programs with clang's sanitizers do; build it "
                     "without a sanitizer, or with gcc's";
   return untested;
+}
+
+OtherRequests::OtherRequests(std::string_view trace) {
+  constexpr std::array kPrefixes = {"cfg_", "cpg_", "quorum_", "votequorum_"};
+  while (!trace.empty()) {
+    const TraceLine line = TakeLine(trace);
+    if (line.Word(0) != "service") continue;
+    const std::string_view name = FieldIn(line.rest, "request");
+    if (std::ranges::any_of(kPrefixes, [name](auto prefix) { return name.starts_with(prefix); }))
+      needs_ring_[NumberIn(line.rest, "nth").value_or(0)] = !FieldIn(line.rest, "needs").empty();
+  }
+}
+
+bool OtherRequests::Exclude(const Fault& fault) const {
+  constexpr int kTryAgain = 6;  // in cs_error_t
+  const auto request = needs_ring_.find(fault.nth);
+  if (RowOf(fault.kind).counts != FaultCounts::kRequests || request == needs_ring_.end())
+    return false;
+  return fault.kind == FaultKind::kServiceReplyError ? !request->second || fault.number != kTryAgain
+                                                     : RowOf(fault.kind).Lies();
 }
 
 }  // namespace programs

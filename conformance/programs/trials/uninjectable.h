@@ -5,7 +5,10 @@
 //   untested.names      // "host.*"
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "conformance/programs/runs/outcome.h"
@@ -24,6 +27,19 @@ struct UninjectableFaults {
 };
 
 [[nodiscard]] UninjectableFaults UninjectableFaultsOf(const ProgramOutcome& run);
+
+// The requests of a run that went to cfg, CPG, quorum or votequorum. The simulated corosync does
+// not corrupt their replies, and refuses only those that the real one can refuse.
+class OtherRequests {
+ public:
+  explicit OtherRequests(std::string_view trace);
+
+  // Whether the fault is for one of these requests, and would not be injected there.
+  [[nodiscard]] bool Exclude(const Fault& fault) const;
+
+ private:
+  std::map<int64_t, bool> needs_ring_;  // by the request's number
+};
 
 }  // namespace programs
 }  // namespace cmapsim

@@ -22,6 +22,7 @@
 #include "sim/plan/trace/trace.h"
 #include "sim/service/server/server_faults.h"
 #include "sim/service/wire/messages.h"
+#include "sim/service/wire/other_requests.h"
 #include "sim/service/wire/setup.h"
 #include "sim/world/init/service/corosync_state.h"
 #include "sim/world/init/service/service_trace.h"
@@ -30,30 +31,6 @@
 namespace cmapsim {
 inline namespace targets {
 namespace {
-
-// The names of the requests of the other services, in the order of their numbers. "*" marks those
-// that need the ring: corosync 3.1 refuses them while it synchronises.
-constexpr std::pair<std::string_view, std::string_view> kRequests[] = {
-    {"cfg",
-     "*ring_status_get *ring_reenable *kill_node *try_shutdown *replyto_shutdown get_node_addrs "
-     "local_get *reload_config reopen_log_files node_status_get *trackstart *trackstop"},
-    {"cpg",
-     "*join *leave mcast membership_get local_get iteration_initialize iteration_next "
-     "iteration_finalize *finalize *zcb_alloc *zcb_free *zcb_mcast *partial_mcast"},
-    {"quorum", "getquorate trackstart trackstop gettype model_gettype"},
-    {"votequorum",
-     "getinfo setexpected setvotes trackstart trackstop qdevice_register qdevice_unregister "
-     "qdevice_update qdevice_poll qdevice_master_wins"}};
-
-std::string_view RequestName(std::string_view service, int32_t id) {
-  for (auto [name, requests] : kRequests) {
-    for (int32_t at = 0; name == service && !requests.empty(); ++at) {
-      const std::string_view request = TakeWord(requests);
-      if (at == id) return request;
-    }
-  }
-  return "unknown";
-}
 
 bool ConcernsEvents(const Fault& fault) {
   return RowOf(fault.kind).counts == FaultCounts::kEvents ||
@@ -103,19 +80,18 @@ class WorldShim : public ServiceShim {
     const Client& client = clients_.at(c);
     const std::string_view bytes(static_cast<const char*>(data), size);
     auto id = wire::Load<int32_t>(bytes.data(), 0);
-    std::string_view name = RequestName(client.service, id);
-    // A multicast has no reply, and is neither counted nor subject to faults.
-    if (name == "mcast") return own_.msg_process(c, data, size);
+    std::optional<wire::OtherRequest> other;
+    if (const auto service = model::ServiceNamed(client.service))
+      other = wire::ClassifyRequest(*service, bytes);
+    if (other && other->is_multicast()) return own_.msg_process(c, data, size);
     const auto endpoints = reinterpret_cast<server::Endpoint::ClientId>(c);
     if (closing_.contains(c) || !endpoint_.Admit(endpoints)) return -ESHUTDOWN;
-    const bool needs_ring = name.starts_with('*');
-    if (needs_ring) name.remove_prefix(1);
-    if (client.service == "cmap") {
-      trace_.OnRequest(client.number, wire::ParseRequest(bytes), endpoint_.request());
-    } else {
-      trace_.OnRequest(client.number, std::string(client.service).append("_").append(name),
-                       needs_ring, endpoint_.request());
+    const bool needs_ring = other && other->needs_ring;
+    if (other) {
+      trace_.OnRequest(client.number, *other, endpoint_.request());
       id = 0;  // corosync's own refusals are a bare header with id 0
+    } else {
+      trace_.OnRequest(client.number, wire::ParseRequest(bytes), endpoint_.request());
     }
     int32_t result = 0;
     endpoint_.CarryOut(endpoints, id, [&] {

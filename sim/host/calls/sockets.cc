@@ -42,10 +42,6 @@ bool IsBound(VirtualHost& host, std::string_view name) {
   });
 }
 
-bool IsOtherServiceOfCorosync(std::string_view name) {
-  return name == "cfg" || name == "cpg" || name == "quorum" || name == "votequorum";
-}
-
 // Copies as many bytes of the answer as there is space for.
 template <typename T>
 int CopyOptionOut(const T& answer, void* value, socklen_t* size) {
@@ -81,10 +77,12 @@ int ConnectSocket(VirtualHost& host, ServiceSocket& socket, const sockaddr* addr
   if (socket.connected() && socket.As<ServiceDatagrams>() == nullptr) return -EISCONN;
   if (auto* const stream = socket.As<ServiceStream>()) {
     if (name == kServiceName) return stream->Connect();
-    // The virtual host has no other service, so ask for a world. If the connection were refused,
+    const std::optional<model::Service> other = model::ServiceNamed(name);
+    if (other && host.service().serves_other_services()) return stream->Connect(other);
+    // This run has no such service, so ask for a world. If the connection were refused,
     // the fuzzer would only ever test how the client gives up.
     if (!name.empty() && host.code() == ClientCode::kFuzzTarget &&
-        (!host.has_idle_machine() || IsOtherServiceOfCorosync(name)))
+        (!host.has_idle_machine() || other))
       host.NeedWorld("a service other than CMAP, such as CPG or quorum");
   } else if (socket.As<ServiceDatagrams>() && socket.As<ServiceDatagrams>()->Connect(name)) {
     return 0;

@@ -38,7 +38,7 @@ enum class TimelineEventKind : uint32_t {
   kServiceContinue,  // the stopped service goes on [pid]
   kStats,            // the service looks at its statistics [pid]
   kSyncEnd,          // the service has synchronised with other members [pid]
-  kOtherServices,    // see VirtualService::OtherServices [their number for it]
+  kOtherServices,    // a timer of cfg, CPG or quorum [a fuzzer's number for it]
   kAlarm,            // see VirtualHost::SetAlarm
   kCallback,         // see VirtualHost::CallAt
 };

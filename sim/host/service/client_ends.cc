@@ -28,8 +28,8 @@ int ServiceSocket::Shutdown(int how) {
 
 // The stream -------------------------------------------------------------------------------------
 
-int ServiceStream::Connect() {
-  const int connection = service_.Connect(this);
+int ServiceStream::Connect(std::optional<model::Service> service) {
+  const int connection = service_.Connect(this, service);
   if (connection < 0) return connection;
   connection_ = connection;
   connected_ = true;

@@ -12,6 +12,7 @@
 #include <list>
 #include <map>
 #include <new>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -19,6 +20,7 @@
 #include "sim/host/files/shm_entry.h"
 #include "sim/host/files/virtual_file.h"
 #include "sim/host/service/stream_buffer.h"
+#include "sim/service/model/daemon.h"
 
 namespace cmapsim {
 inline namespace host {
@@ -93,7 +95,7 @@ class ServiceStream final : public ServiceSocket, public Recycled<ServiceStream>
   explicit ServiceStream(VirtualService& service) : ServiceSocket(service, kKind) {}
 
   // Returns 0 or -errno.
-  int Connect();
+  int Connect(std::optional<model::Service> service = {});  // nothing: CMAP
 
   // The service calls these to send to the client. For PushWithoutCopy, see StreamBuffer.
   [[nodiscard]] bool HasSpace() const { return incoming_.CanSend(); }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <utility>
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/service/cmap/cluster/cluster.h"
@@ -55,6 +56,10 @@ void VirtualService::BeginRun(const Plan& plan, const cmap::KeyTable& keys) {
   full_ = false;
   kept_.clear();
   reloads_.clear();
+  cluster_.reset();
+  other_nodes_ = {};
+  if (lasting_.has_model_run()) lasting_ = {};
+  ended_ns_.reset();
   service_.Reset(keys);
   BeginProcess();
 }
@@ -65,6 +70,30 @@ void VirtualService::BeginProcess() {
   begun_ns_ = time_.Now();
   cmap::SetFirstStatistics(service_, *plan_);
   service_.Connect(kPeerConnection, plan_->transport, cmap::kVirtualPeer);
+  if (!serves_other_services()) return;
+  is_cluster_synchronising_ = has_held_requests_ = false;
+  cluster_.emplace(static_cast<Host&>(*this), endpoint_, service_, *plan_,
+                   server::LastingCluster{other_nodes_, lasting_});
+  cluster_->BeginProcess(ended_ns_ ? std::optional(time_.Now() - *ended_ns_) : std::nullopt,
+                         reloads_);
+}
+
+void VirtualService::ServeOtherServices(void (*refuse)(std::string_view function)) {
+  refuse_ = refuse;
+  service_.SetWatch([this](std::string_view key, const cmap::ValueView* value) {
+    if (cluster_) cluster_->OnKeyChanged(key, value);
+  });
+}
+
+std::string VirtualService::AnswerQuestion(int64_t question, const Step& step) {
+  if (question == server::kAsksForMessages)
+    return other_nodes_.TextOfMessages(step.peer, step.context);
+  return !alive_ ? "dead" : stopped_ ? "stopped" : cluster_->AnswerQuestion(question);
+}
+
+bool VirtualService::OutlivesProcess(const Step& step) {
+  return serves_other_services() &&
+         OutlivesCorosync(step, *plan_, server::LastingCluster{other_nodes_, lasting_});
 }
 
 void VirtualService::EndRun() {
@@ -77,6 +106,7 @@ void VirtualService::EndRun() {
 void VirtualService::Kill() {
   if (!alive_) return;
   alive_ = false;
+  ended_ns_ = time_.Now();
   stopped_ = false;
   kept_.clear();
   for (int i = 0; i < connection_count_; ++i) {
@@ -106,6 +136,7 @@ void VirtualService::Start() {
   alive_ = true;
   stats_scheduled_ = false;
   ++pid_;
+  cluster_.reset();
   service_.Restart(*keys_);
   cmap::StartAfter(service_, reloads_);
   BeginProcess();
@@ -129,6 +160,8 @@ bool VirtualService::RunEvent(const Scheduler::Entry& event) {
   if (due == TimelineEventKind::kStats && alive_ && which == pid_) UpdateStats();
   if (due == TimelineEventKind::kSyncEnd) EndSync();
   if (due == TimelineEventKind::kOtherServices) others_.run_event(event.a);
+  if (due == TimelineEventKind::kOtherServices && alive_ && cluster_) cluster_->RunDueTimers();
+  FollowCluster();
   return true;
 }
 
@@ -167,41 +200,74 @@ void VirtualConnection::SetFlowControl(int32_t flow) {
   }
 }
 
-bool VirtualService::IsSynchronising() const { return sync_until_ns_ > time_.Now(); }
+// As in corosync, votequorum answers during a synchronisation.
+bool VirtualService::IsInSyncStep(const VirtualConnection& c) const {
+  return sync_until_ns_ > time_.Now() && c.service != model::Service::kVotequorum;
+}
+
+bool VirtualService::IsHeld(const VirtualConnection& c) const {
+  return IsInSyncStep(c) || (cluster_ && cluster_->Holds(c.service));
+}
+
+void VirtualService::SetFlowControl(VirtualConnection& c) const {
+  if (c.stage != VirtualConnection::Stage::kEstablished) return;
+  const bool is_held =
+      IsInSyncStep(c) || (is_cluster_synchronising_ && c.service != model::Service::kVotequorum);
+  c.SetFlowControl(is_held ? wire::kReadsNoRequests : 0);
+}
 
 void VirtualService::Sync(Nanos duration_ns) {
   sync_until_ns_ = std::max(sync_until_ns_, time_.Now() + duration_ns);
-  SetFlowControl(wire::kReadsNoRequests);
+  for (int i = 0; i < connection_count_; ++i) SetFlowControl(connection(i));
   time_.At(sync_until_ns_, TimelineEventKind::kSyncEnd, pid_);
 }
 
-void VirtualService::SetFlowControl(int32_t flow) {
-  for (int i = 0; i < connection_count_; ++i) {
-    VirtualConnection& c = connection(i);
-    if (c.stage == VirtualConnection::Stage::kEstablished) c.SetFlowControl(flow);
-  }
-}
-
 void VirtualService::EndSync() {
-  if (IsSynchronising()) return;  // a later synchronisation is still going on
-  SetFlowControl(0);
+  if (sync_until_ns_ > time_.Now()) return;  // a later synchronisation is still going on
   for (int i = 0; i < connection_count_; ++i) {
+    SetFlowControl(connection(i));
     if (connection(i).stage == VirtualConnection::Stage::kEstablished) ScheduleReadable(i);
   }
 }
 
+void VirtualService::FollowCluster() {
+  if (!cluster_ || !cluster_->has_started() || !alive_) return;
+  const bool is_synchronising = cluster_->IsSynchronising();
+  const bool has_changed =
+      std::exchange(is_cluster_synchronising_, is_synchronising) != is_synchronising;
+  if (!has_changed && !has_held_requests_) return;
+  has_held_requests_ = false;
+  for (int i = 0; i < connection_count_; ++i) {
+    VirtualConnection& c = connection(i);
+    SetFlowControl(c);
+    if (c.stage != VirtualConnection::Stage::kEstablished || (c.wakeups == 0 && c.requests.empty()))
+      continue;
+    has_held_requests_ = has_held_requests_ || IsHeld(c);
+    if (!IsHeld(c)) ScheduleReadable(i);
+  }
+}
+
 cmap::CsError VirtualService::CarryOut(const Step& step) {
-  if (!alive_) return cmap::CsError::kLibrary;
+  if (!alive_) {
+    if (!OutlivesProcess(step)) return cmap::CsError::kLibrary;
+    const cmap::CsError result = other_nodes_.TakeWhileDead(step, *keys_);
+    if (model::RestartsLocalNode(step, *keys_)) Start();
+    return result;
+  }
   if (step.op == Op::kSync) {
     Sync(step.duration_ns);
     return cmap::CsError::kOk;
   }
   UpdateUptime();
-  const cmap::CsError result = cmap::CarryOut(service_, kPeerConnection, step);
+  const auto of_cluster = cluster_ ? cluster_->TakeStep(step) : std::nullopt;
+  const cmap::CsError result =
+      of_cluster ? *of_cluster : cmap::CarryOut(service_, kPeerConnection, step);
   if (step.op == Op::kReload) {
     reloads_.push_back(step);
     others_.after_reload();
+    if (cluster_) cluster_->OnReload(step);
   }
+  FollowCluster();
   ScheduleStats();
   return result;
 }

@@ -35,6 +35,7 @@
 #include "sim/plan/plan.h"
 #include "sim/service/cmap/service.h"
 #include "sim/service/server/endpoint.h"
+#include "sim/service/server/served_cluster.h"
 #include "sim/service/wire/inbox.h"
 #include "sim/service/wire/message_faults.h"
 #include "sim/service/wire/messages.h"
@@ -53,9 +54,10 @@ struct VirtualConnection {
   enum class Stage : uint8_t { kAuthenticating, kEstablished, kGone };
 
   Stage stage = Stage::kAuthenticating;
-  ServiceStream* stream = nullptr;  // the client's end; null once it closed it
-  std::string received;             // stream bytes before the connection is established
-  size_t wakeups = 0;               // stream bytes after that: each tells of a request
+  std::optional<model::Service> service;  // nothing: CMAP
+  ServiceStream* stream = nullptr;        // the client's end; null once it closed it
+  std::string received;                   // stream bytes before the connection is established
+  size_t wakeups = 0;                     // stream bytes after that: each tells of a request
   bool shm = true;
   uint32_t max_message = 0;
   // The connection's names, and the answer to its set-up. Most runs need the same ones, so they are
@@ -64,6 +66,7 @@ struct VirtualConnection {
     int pid = 0;
     bool shm = true;
     uint32_t max_message = 0;
+    std::optional<model::Service> service = {};
     bool operator==(const NamedFor&) const = default;
   };
   NamedFor named_for;
@@ -105,13 +108,18 @@ struct VirtualConnection {
     constexpr std::string_view kLast = "/qb";
     return {base.data(), base.empty() ? 0 : base.size() - kLast.size()};
   }
-  // The part of a socket's name behind `base`. Empty if it is none of this connection's.
+  [[nodiscard]] std::string_view ServiceName() const {
+    return service ? NameOf(*service) : kServiceName;
+  }
+  // The end of a socket's name, such as "-event". Empty if it is none of this connection's.
   [[nodiscard]] std::string_view SocketOf(std::string_view name) const {
-    return !shm && name.starts_with(base) ? name.substr(base.size()) : std::string_view();
+    if (shm || !name.starts_with(base) || !name.substr(base.size()).starts_with('-')) return {};
+    name.remove_prefix(base.size() + 1);
+    return name.starts_with(ServiceName()) ? name.substr(ServiceName().size()) : std::string_view();
   }
 };
 
-class VirtualService : private server::Endpoint::Below {
+class VirtualService : private server::ServedCluster::Host {
  public:
   VirtualService(Timeline& time, HostLines& lines, Injector& injector);
   ~VirtualService() override;
@@ -126,7 +134,14 @@ class VirtualService : private server::Endpoint::Below {
   [[nodiscard]] cmap::Service& maps() { return service_; }
   [[nodiscard]] int pid() const { return pid_; }
   [[nodiscard]] bool HasHadPid(int pid) const;
-  // A fuzzer simulates corosync's other services beside this one.
+  // From the next run on, clients can also connect to cfg, CPG, quorum and votequorum. `refuse` is
+  // called for a request that needs a world, and must not return.
+  void ServeOtherServices(void (*refuse)(std::string_view function));
+  [[nodiscard]] bool serves_other_services() const { return refuse_ != nullptr; }
+  // For kAsksForMembers and the other questions of endpoint.h. They need ServeOtherServices.
+  [[nodiscard]] std::string AnswerQuestion(int64_t question, const Step& step);
+  [[nodiscard]] bool OutlivesProcess(const Step& step);
+  // A fuzzer instead connects their model directly to the program, and needs these hooks.
   struct OtherServices {
     void (*after_death)() = [] {};
     void (*after_restart)() = [] {};
@@ -140,7 +155,8 @@ class VirtualService : private server::Endpoint::Below {
   void Start();
 
   // The client's calls cause these. Connections are indexes, from 0 in the order of connecting.
-  [[nodiscard]] int Connect(ServiceStream* stream);  // or -ECONNREFUSED
+  // This one returns the connection, or -ECONNREFUSED.
+  [[nodiscard]] int Connect(ServiceStream* stream, std::optional<model::Service> service = {});
   void OnStreamBytes(int connection, std::string_view bytes);
   void OnClientClosed(int connection);
   // Returns 0 or an errno of writev. `buffer` is the sender's SO_SNDBUF.
@@ -190,8 +206,11 @@ class VirtualService : private server::Endpoint::Below {
 
   void BeginProcess();
   void Sync(Nanos duration_ns);
-  [[nodiscard]] bool IsSynchronising() const;
-  void SetFlowControl(int32_t flow);  // of all connections
+  [[nodiscard]] bool IsInSyncStep(const VirtualConnection& c) const;
+  [[nodiscard]] bool IsHeld(const VirtualConnection& c) const;
+  void SetFlowControl(VirtualConnection& c) const;
+  // Updates the flow control and reads held requests, if the model's state calls for that.
+  void FollowCluster();
   // A number for a new connection, or -1.
   [[nodiscard]] int AllocateConnection();
   void Establish(VirtualConnection& c, int index);
@@ -203,9 +222,12 @@ class VirtualService : private server::Endpoint::Below {
   void ReadRequests(int index);
   // Returns false if the service died, stopped or closed the connection at this request. The
   // request is then not carried out.
-  bool Admit(int index);
+  bool Admit(int index, std::string_view message = {});
   void AnswerRequest(int index, std::string_view message);
+  void AnswerOtherRequest(int index, std::string_view message);
   void Notify(int index, const cmap::Notification& n);
+  void SendOtherEvent(server::Endpoint::ClientId index, std::string_view bytes) override;
+  void WakeClusterAt(Nanos due_ns) override;
 
   // Endpoint::Below. A ClientId is the index of a connection.
   [[nodiscard]] Nanos Now() override;
@@ -249,6 +271,13 @@ class VirtualService : private server::Endpoint::Below {
   wire::InjectFn inject_;
   server::Endpoint::Counts counts_;
   server::Endpoint endpoint_{*this, inject_, counts_};
+  void (*refuse_)(std::string_view function) = nullptr;
+  model::OtherNodes other_nodes_;
+  server::LastingCluster::Plain lasting_ = {};
+  std::optional<Nanos> ended_ns_;                 // of the last process
+  std::optional<server::ServedCluster> cluster_;  // of the current process; see ServeOtherServices
+  bool is_cluster_synchronising_ = false;         // as the clients see it
+  bool has_held_requests_ = false;
   bool full_ = false;  // an event or its wakeup byte is waiting for space
   std::vector<Scheduler::Entry> kept_;
   std::string reply_;

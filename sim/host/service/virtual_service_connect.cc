@@ -41,12 +41,13 @@ int VirtualService::AllocateConnection() {
   return connection_count_++;
 }
 
-int VirtualService::Connect(ServiceStream* stream) {
+int VirtualService::Connect(ServiceStream* stream, std::optional<model::Service> service) {
   if (!alive_) return -ECONNREFUSED;
   const int index = AllocateConnection();
   if (index < 0) return -ECONNREFUSED;
   VirtualConnection& c = connection(index);
   c.stage = VirtualConnection::Stage::kAuthenticating;
+  c.service = service;
   c.stream = stream;
   c.received.clear();
   c.requests.clear();
@@ -120,36 +121,39 @@ void VirtualService::Establish(VirtualConnection& c, int index) {
   c.shm = plan_->transport == Transport::kShm;
   AssignFileNames(c, index);
   if (c.max_message > kMaxMessage) return Refuse(c, ENOMEM);
+  if (const int error = c.service ? cluster_->Connect(index, *c.service) : 0)
+    return Refuse(c, error);
   if (c.shm) {
     SetUpShm(c);
     c.block->connection = index;
   } else {
     SetUpSocket(c, index);
   }
-  if (IsSynchronising()) c.SetFlowControl(wire::kReadsNoRequests);
   c.directory = true;
   c.stage = VirtualConnection::Stage::kEstablished;
-  service_.Connect(index, plan_->transport);
+  if (IsInSyncStep(c) || is_cluster_synchronising_) SetFlowControl(c);
+  if (!c.service) service_.Connect(index, plan_->transport);
   c.stream->PushWithoutCopy(c.response);
 }
 
 void VirtualService::AssignFileNames(VirtualConnection& c, int index) const {
-  const VirtualConnection::NamedFor named_for = {pid_, c.shm, c.max_message};
+  const VirtualConnection::NamedFor named_for = {pid_, c.shm, c.max_message, c.service};
   if (c.named_for == named_for) return;
   c.named_for = named_for;
   char base[96];
   std::snprintf(base, sizeof base, "/dev/shm/qb-%d-%d-%d-%06d/qb", pid_, kClientPid, 30 + index,
                 index);
   c.base = base;
+  const std::string service = "-" + std::string(c.ServiceName());
   std::string names[kRingCount];
   for (size_t ring = 0; ring < kRingCount; ++ring) {
-    names[ring] = c.base + "-" + std::string(kRingNames[ring]) + "-cmap";
+    names[ring] = c.base + "-" + std::string(kRingNames[ring]) + service;
     c.paths[ring] = names[ring] + "-header";
     c.paths[kRingCount + ring] = names[ring] + "-data";
   }
-  c.paths[static_cast<size_t>(FileKind::kControl)] = c.base + "-control-cmap";
+  c.paths[static_cast<size_t>(FileKind::kControl)] = c.base + "-control" + service;
   c.response.resize(wire::kSetupResponseSize);
-  const std::string socket = c.base + "-cmap";
+  const std::string socket = c.base + service;
   const auto connection = static_cast<uint64_t>(index) + 1;
   wire::WriteSetupResponse(
       {.type = c.shm ? wire::kTypeShm : wire::kTypeSocket,
@@ -184,7 +188,7 @@ void VirtualService::SetUpSocket(VirtualConnection& c, int index) {
   c.control =
       reinterpret_cast<int32_t*>(control_pages_ + static_cast<size_t>(index) * kControlPage);
   std::memset(c.control, 0, 64);
-  c.inbox = wire::Inbox(c.max_message);
+  c.inbox = wire::Inbox(c.max_message, /*is_of_cmap=*/!c.service);
   for (SentDatagrams* const sent : {&c.sent_requests, &c.sent_replies, &c.sent_events})
     sent->Clear();
   c.files = Bit(FileKind::kControl, 0);
@@ -214,7 +218,7 @@ ServiceDatagrams** VirtualService::FindClientSocketSlot(std::string_view name) {
   if (index < 0) return nullptr;
   VirtualConnection& c = connection(index);
   const std::string_view socket = c.SocketOf(name);
-  return socket == "-cmap-response" ? &c.replies : socket == "-cmap-event" ? &c.events : nullptr;
+  return socket == "-response" ? &c.replies : socket == "-event" ? &c.events : nullptr;
 }
 
 int VirtualService::FindConnectionOfServiceSocket(std::string_view name) const {
@@ -222,7 +226,7 @@ int VirtualService::FindConnectionOfServiceSocket(std::string_view name) const {
   if (index < 0) return -1;
   const VirtualConnection& c = *connections_[static_cast<size_t>(index)];
   if (c.stage != VirtualConnection::Stage::kEstablished) return -1;
-  return c.SocketOf(name) == "-cmap-event-tx" || c.SocketOf(name) == "-cmap-request" ? index : -1;
+  return c.SocketOf(name) == "-event-tx" || c.SocketOf(name) == "-request" ? index : -1;
 }
 
 int VirtualService::FindControl(const void* address) const {
@@ -239,7 +243,7 @@ void VirtualService::Disconnect(int index) {
   if (c.stage == VirtualConnection::Stage::kGone) return;
   if (c.stage == VirtualConnection::Stage::kEstablished) {
     c.stage = VirtualConnection::Stage::kGone;
-    service_.Disconnect(index);
+    c.service ? cluster_->Disconnect(index) : service_.Disconnect(index);
     if (c.shm && c.block != nullptr) {
       for (wire::Ring& ring : c.rings) ring.DropReference();
     }

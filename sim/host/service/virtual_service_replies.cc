@@ -41,13 +41,21 @@ bool VirtualService::WriteChunk(VirtualConnection& c, RingIndex index, server::P
   if (!ring.Write(parts)) return false;
   // If the write index has wrapped around, treat the whole ring as written.
   c.block->MarkWritten(index, ring.Written() < before ? c.block->data_size() : ring.Written());
-  if (endpoint_.CorruptsChunk()) ring.CorruptMark(before);
+  if (!c.service && endpoint_.CorruptsChunk()) ring.CorruptMark(before);
   return true;
 }
 
 void VirtualService::Notify(int index, const cmap::Notification& n) {
   wire::EncodeNotification(n, head_);
   endpoint_.Event(index, {head_, n.new_value.bytes, n.old_value.bytes});
+}
+
+void VirtualService::SendOtherEvent(server::Endpoint::ClientId index, std::string_view bytes) {
+  endpoint_.Event(index, {bytes});
+}
+
+void VirtualService::WakeClusterAt(Nanos due_ns) {
+  time_.At(due_ns, TimelineEventKind::kOtherServices, 0);
 }
 
 bool VirtualService::SendEvent(server::Endpoint::ClientId index, server::Parts parts, bool again) {

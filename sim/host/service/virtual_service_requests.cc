@@ -1,4 +1,5 @@
 // Reads requests from both transports, carries them out and answers them.
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <optional>
@@ -31,7 +32,9 @@ int VirtualService::OnDatagram(int index, std::string_view bytes, size_t buffer)
 }
 
 // A stopped service reads the request again when it goes on.
-bool VirtualService::Admit(int index) {
+bool VirtualService::Admit(int index, std::string_view message) {
+  const std::optional<model::Service> service = connection(index).service;
+  if (service && wire::ClassifyRequest(*service, message).is_multicast()) return true;
   const bool admitted = endpoint_.Admit(index);
   if (stopped_)
     kept_.push_back({0, 0, static_cast<uint32_t>(TimelineEventKind::kServiceReadable), index});
@@ -58,14 +61,16 @@ bool VirtualService::Raise(int signal, std::optional<Nanos> undone_after_ns) {
 
 void VirtualService::ReadRequests(int index) {
   VirtualConnection& c = connection(index);
-  if (IsSynchronising()) return;  // EndSync schedules the reading again
+  // EndSync or FollowCluster schedules the reading again.
+  const auto is_held = [&] { return IsHeld(c) && (has_held_requests_ = true); };
+  if (is_held()) return;
   UpdateUptime();
   // The client has truncated a file of the connection, so the real daemon would die of SIGBUS when
   // it reads the request.
   if (c.truncated != 0 && (c.wakeups > 0 || !c.requests.empty())) return Kill();
   if (!c.shm) {
     while (!c.requests.empty()) {
-      if (!Admit(index)) return;
+      if (is_held() || !Admit(index, c.requests.front())) return;
       const std::string datagram = std::move(c.requests.front());
       c.requests.pop_front();
       const auto message = c.inbox.Take(datagram);
@@ -89,19 +94,32 @@ void VirtualService::ReadRequests(int index) {
       --c.wakeups;
       continue;
     }
-    if (!Admit(index)) return;
+    if (is_held() || !Admit(index, *message)) return;
     c.block->MarkWritten(
         kRequestRing, message->data() - c.block->server.data(kRequestRing) + message->size() + 16);
     ring.Take();
-    AnswerRequest(index, wire::ReadChunk(ring, *message));
+    AnswerRequest(index, c.service ? *message : wire::ReadChunk(ring, *message));
     ring.Reclaim();
     --c.wakeups;
   }
 }
 
+void VirtualService::AnswerOtherRequest(int index, std::string_view message) {
+  const wire::OtherRequest request = wire::ClassifyRequest(*connection(index).service, message);
+  if (!request.is_simulated) refuse_(request.FullName());
+  // Only a world intercepts the call of libqb into which this fault is injected.
+  if (request.is_multicast() &&
+      std::ranges::count(plan_->faults, FaultKind::kServiceMulticastRefuse, &Fault::kind) > 0)
+    refuse_("the fault service.multicast.refuse");
+  if (TraceWriter* line = request.is_multicast() ? nullptr : lines_.Line("service"))
+    line->Field("connection", index).Field("request", request.FullName()).End();
+  cluster_->CarryOut(index, request, message);
+}
+
 void VirtualService::AnswerRequest(int index, std::string_view message) {
   const wire::Request r = wire::ParseRequest(message);
   if (r.id == wire::kDisconnect) return Disconnect(index);
+  if (connection(index).service) return AnswerOtherRequest(index, message);
   if (TraceWriter* line = lines_.Line("service")) {
     line->Field("connection", index).Field("request", wire::OperationName(r.id)).End();
   }

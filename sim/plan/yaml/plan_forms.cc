@@ -10,7 +10,7 @@
 #include "sim/core/lists.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/words.h"
-#include "sim/plan/library_functions.h"
+#include "sim/plan/corosync/library_functions.h"
 #include "sim/plan/trace/trace.h"
 
 namespace cmapsim {

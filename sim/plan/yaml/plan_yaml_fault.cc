@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "sim/core/words.h"
-#include "sim/plan/library_functions.h"
+#include "sim/plan/corosync/library_functions.h"
 #include "sim/plan/yaml/plan_forms.h"
 
 namespace cmapsim {

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string_view>
 
-#include "sim/plan/library_functions.h"
+#include "sim/plan/corosync/library_functions.h"
 
 namespace cmapsim {
 inline namespace runtime {

@@ -7,7 +7,7 @@
 
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
-#include "sim/plan/library_functions.h"
+#include "sim/plan/corosync/library_functions.h"
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"

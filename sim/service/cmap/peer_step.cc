@@ -20,7 +20,7 @@ CsError CarryOutAsService(Service& service, const Step& step) {
 }
 
 CsError CarryOutForCluster(Service& service, const Step& step) {
-  if (step.op == Op::kSync || NeedsDaemons(step.op)) return CsError::kNotSupported;
+  if (step.op == Op::kSync || NeedsCluster(step.op)) return CsError::kNotSupported;
   if (step.op == Op::kReload) {
     Reload(service, step.keys, step.deleted);
   } else {

@@ -90,6 +90,10 @@ void Service::SetNotify(NotifyFn fn) { impl_->connections.SetNotify(std::move(fn
 
 void Service::SetWatch(WatchFn fn) { impl_->icmap.watch = std::move(fn); }
 
+void Service::MakeReadOnly(std::span<const std::string_view> keys) {
+  impl_->icmap.store.MakeReadOnly(keys);
+}
+
 void Service::Reset(const KeyTable& first_keys) {
   impl_->checks = {};
   Restart(first_keys);

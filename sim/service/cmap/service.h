@@ -19,6 +19,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string_view>
 
 #include "sim/core/time.h"
@@ -82,6 +83,9 @@ class Service {
   CsError SetByService(int32_t map, std::string_view key, ValueType type, std::string_view value);
   CsError DeleteByService(int32_t map, std::string_view key);
   CsError AdjustByService(int32_t map, std::string_view key, int32_t step);
+
+  // Clients cannot change these keys either, until the next restart. The list must stay valid.
+  void MakeReadOnly(std::span<const std::string_view> keys);
 
   // The daemon has read this nodelist, and so adds and removes the statistics of links.
   void FollowNodelist(const Configuration::Keys& keys);

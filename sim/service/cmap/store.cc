@@ -102,6 +102,7 @@ bool KeyTable::Content::IsReadOnly(std::string_view key) const {
 Store::Store(const KeyTable& first_keys) { Reset(first_keys); }
 
 void Store::Reset(const KeyTable& first_keys) {
+  more_read_only_ = {};
   // `old` keeps the previous content alive, because KeyTree::Reset compares the address of its
   // image with that of the new one.
   const std::shared_ptr<const KeyTable::Content> old = std::exchange(first_, first_keys.content_);

@@ -9,12 +9,14 @@
 //   store.Finish(change);                                             // frees the old value
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <functional>
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -100,7 +102,11 @@ class Store {
   explicit Store(const KeyTable& first_keys);
   void Reset(const KeyTable& first_keys);
 
-  [[nodiscard]] bool IsReadOnly(std::string_view key) const { return first_->IsReadOnly(key); }
+  // See Service::MakeReadOnly.
+  void MakeReadOnly(std::span<const std::string_view> keys) { more_read_only_ = keys; }
+  [[nodiscard]] bool IsReadOnly(std::string_view key) const {
+    return first_->IsReadOnly(key) || std::ranges::count(more_read_only_, key) > 0;
+  }
   // The node of an existing key, or kNoNode.
   [[nodiscard]] NodeId Find(std::string_view key) const;
   [[nodiscard]] ValueView ValueOf(NodeId node) const { return ViewOf(tree_.At(node).item); }
@@ -129,6 +135,7 @@ class Store {
   [[nodiscard]] ValueView ViewOf(int32_t item) const;
 
   std::shared_ptr<const KeyTable::Content> first_;
+  std::span<const std::string_view> more_read_only_;
   KeyTree tree_;
   // Items below the number of initial keys are those keys; the others are in items_. Free ones stay
   // in it, to reuse their memory.

@@ -24,6 +24,7 @@ enum class CsError : int32_t {
   kAccess = 11,
   kNotExist = 12,
   kNameTooLong = 13,
+  kExist = 14,
   kNotSupported = 19,
   kNoSections = 27,
 };

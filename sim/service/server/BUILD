@@ -8,6 +8,8 @@ cc_component(
     apart = [
         "endpoint.cc",
         "planned_service.cc",
+        "served_cluster.cc",
+        "served_cluster_steps.cc",
         "server_faults.cc",
     ],
     without = ["stand_in_main.cc"],

@@ -57,6 +57,7 @@ struct ChannelOptions {
   uint32_t max_message = 0;
   Owner owner;                           // the client
   std::function<bool()> corrupts_chunk;  // asked for each chunk in a ring (endpoint.h)
+  bool is_of_cmap = true;                // see wire/inbox.h
 };
 
 // The names of a channel's files or sockets, for the set-up response to the client. OpenRingChannel

@@ -116,6 +116,19 @@ bool Endpoint::AnswerWithError(ClientId client, int32_t operation) {
   return true;
 }
 
+bool Endpoint::RefuseOtherRequest(ClientId client, bool needs_ring) {
+  const auto is_possible = [needs_ring](const Fault& fault) {
+    return needs_ring && fault.number == static_cast<int>(cmap::CsError::kTryAgain);
+  };
+  if (!below_.SeedOfFaults() ||
+      inject_(FaultKind::kServiceReplyError, request_, is_possible) == nullptr)
+    return false;
+  std::string reply;
+  wire::EncodeReply(/*id=*/0, cmap::CsError::kTryAgain, reply);
+  Reply(client, reply);
+  return true;
+}
+
 // The reply can overtake only an event that comes before it.
 void Endpoint::DecideWhetherReplyOvertakes(bool event_is_first) {
   if (!std::exchange(may_hold_, false)) return;
@@ -133,7 +146,8 @@ void Endpoint::Reply(ClientId client, std::string& bytes) {
   const auto seed = below_.SeedOfFaults();
   if (!seed) return below_.SendReply(client, bytes);
   DecideWhetherReplyOvertakes(/*event_is_first=*/false);
-  const int copies = wire::BreakReply(inject_, *seed, request_, bytes);
+  const int copies =
+      of_other_services_.contains(client) ? 1 : wire::BreakReply(inject_, *seed, request_, bytes);
   const Fault* const delay =
       inject_(FaultKind::kServiceReplyDelay, request_, ChangesIfItDelays(copies));
   const auto found = waiting_.find(client);
@@ -164,6 +178,10 @@ void Endpoint::Event(ClientId client, Parts parts) {
 
 void Endpoint::InjectAndSendEvent(ClientId client, std::string& bytes) {
   const int64_t event = ++counts_.events;
+  if (of_other_services_.contains(client)) {
+    return SendOrQueue(client, {bytes},
+                       inject_(FaultKind::kServiceEventDelay, event, ChangesIfItDelays()));
+  }
   const int copies = wire::BreakEvent(inject_, *below_.SeedOfFaults(), event, bytes);
   const Fault* const delay =
       inject_(FaultKind::kServiceEventDelay, event, ChangesIfItDelays(copies));
@@ -227,6 +245,7 @@ bool Endpoint::Wake(ClientId client) {
 void Endpoint::Forget(ClientId client) {
   begun_.erase(client);
   overtaken_.erase(client);
+  of_other_services_.erase(client);
   if (const auto waiting = waiting_.extract(client)) queued_bytes_ -= waiting.mapped().bytes;
 }
 
@@ -234,6 +253,7 @@ void Endpoint::ForgetAll() {
   lasting_ = {};
   begun_.clear();
   overtaken_.clear();
+  of_other_services_.clear();
   waiting_.clear();
   held_.clear();
   queued_bytes_ = 0;

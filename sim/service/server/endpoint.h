@@ -20,6 +20,7 @@
 #include <initializer_list>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -36,6 +37,15 @@ using Parts = std::initializer_list<std::string_view>;
 // Replaces the step's number in an order (planned_service.h) that arms a fault. The service then
 // acts as if its oldest client had sent a request.
 inline constexpr int64_t kAtOnce = -1;
+// These replace the step's number in a question of a test. Real daemons answer the first two too.
+// The answer has the ids of the local node's members: "CS_OK 1 2".
+inline constexpr int64_t kAsksForMembers = -3;
+// The answer has the messages that the step's `process` has received, without the first `context`
+// ones. Each has its node, its pid and its escaped bytes: "CS_OK 1:104:vote 3:131:a\x20b".
+inline constexpr int64_t kAsksForMessages = -4;
+// The answer is kUnsettled until a change of the membership is complete, and then CS_OK.
+inline constexpr int64_t kAsksIfSettled = -5;
+inline constexpr std::string_view kUnsettled = "unsettled";
 
 class Endpoint {
  public:
@@ -81,6 +91,9 @@ class Endpoint {
   // The errno with which it is refused, or 0. To be asked once, when it is answered.
   [[nodiscard]] int Refusal(ClientId client);
 
+  // The client is of cfg, CPG, quorum or votequorum. No fault corrupts or reorders its messages.
+  void MarkAsOfOtherService(ClientId client) { of_other_services_.insert(client); }
+
   // Returns false if the request is not carried out, or not now.
   [[nodiscard]] bool Admit(ClientId client);
   // Carries out the request that was admitted last. `answer` calls Reply and Event.
@@ -92,6 +105,9 @@ class Endpoint {
     answer();
     SendHeldEvents();
   }
+  // For another service, in place of CarryOut. Returns true if a fault has refused the request.
+  // corosync has no error reply but CS_ERR_TRY_AGAIN, and only for requests that need the ring.
+  [[nodiscard]] bool RefuseOtherRequest(ClientId client, bool needs_ring);
   // The number of that request.
   [[nodiscard]] int64_t request() const { return request_; }
   // May change `bytes`.
@@ -150,6 +166,7 @@ class Endpoint {
   std::map<ClientId, int64_t> begun_;
   std::map<ClientId, Waiting> waiting_;                     // none is empty
   std::map<ClientId, std::vector<std::string>> overtaken_;  // events, sent after the next one
+  std::set<ClientId> of_other_services_;
   size_t queued_bytes_ = 0;
   // The fault reply.reorder: events wait here until the reply is sent.
   bool may_hold_ = false;  // the request that is carried out has sent nothing yet

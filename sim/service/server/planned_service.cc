@@ -21,6 +21,7 @@
 #include "sim/plan/plan_codec.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/service/model/configured_keys.h"
 
 namespace cmapsim::server {
 namespace {
@@ -68,19 +69,19 @@ std::string PlanCommand(const Plan& plan, int64_t step = 0) {
 
 PlannedService::PlannedService(PlannedServiceOptions options)
     : options_(std::move(options)),
-      keys_(cmap::FirstKeysOf(options_.plan)),
+      keys_(model::FirstKeysWithCluster(options_.plan)),
       service_({.name = options_.name,
                 .transport = options_.plan.transport,
                 .first_keys = &keys_,
                 .seed = options_.plan.seed,
                 .plan = &options_.plan,
+                .serves_others = options_.serves_others,
                 .serves_all = options_.serves_all,
                 .has_guest = options_.has_guest,
                 .has_plan_client = options_.has_plan_client,
                 .tells_last_keys = options_.tells_last_keys,
                 .environment = options_.environment,
-                .spare_directory = options_.spare_directory}),
-      others_([this](const std::string& service) { ReportRefusedService(service); }) {
+                .spare_directory = options_.spare_directory}) {
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
 }
 
@@ -98,12 +99,6 @@ void PlannedService::Say(const std::string& line) const {
   if (options_.say) options_.say(line);
 }
 
-void PlannedService::ReportRefusedService(const std::string& service) const {
-  if (options_.environment != nullptr) return options_.environment->OnRefused(service);
-  Say("refused a connection to corosync's " + service +
-      " service: only the cmap service is available");
-}
-
 tl::expected<void, std::string> PlannedService::Start() {
   sigset_t set;
   sigemptyset(&set);
@@ -111,7 +106,6 @@ tl::expected<void, std::string> PlannedService::Start() {
   sigprocmask(SIG_BLOCK, &set, nullptr);
   signals_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
   if (auto listens = ListenOnControlSocket(); !listens) return listens;
-  if (options_.alone) others_.Listen();
   return service_.Start();
 }
 
@@ -148,7 +142,7 @@ void PlannedService::ScheduleStepsOfPlan() {
 void PlannedService::ReplacePlan(int user, Plan plan) {
   service_.Kill();
   options_.plan = std::move(plan);
-  keys_ = cmap::FirstKeysOf(options_.plan);
+  keys_ = model::FirstKeysWithCluster(options_.plan);
   service_.Reconfigure(options_.plan.transport, options_.plan.seed);
   for (const Fault& fault : options_.plan.faults) service_.Arm(fault);
   ScheduleStepsOfPlan();
@@ -173,13 +167,13 @@ bool PlannedService::Run(std::optional<Nanos> begin) {
     for (const auto& [fd, user] : users_) {
       if (!user.waits) polled.push_back({fd, POLLIN, 0});
     }
-    const size_t first_other = polled.size();
-    for (const int fd : others_.fds()) polled.push_back({fd, POLLIN, 0});
     const auto next_ns = scheduler_.NextTime();
     const Nanos wait_ns = next_ns ? *next_ns - now_ns : 0;
     const timespec wait = ToTimespec(wait_ns);
     ServerEnvironment* const of_guest = options_.has_guest ? options_.environment : nullptr;
-    if (of_guest != nullptr) of_guest->OnListening(users_.empty() && asked_.empty());
+    // The service sends notices unasked if there are peers.
+    const bool has_peers = !service_.other_nodes().peers().empty();
+    if (of_guest != nullptr) of_guest->OnListening(users_.empty() && asked_.empty() && !has_peers);
     ppoll(polled.data(), polled.size(), next_ns ? &wait : nullptr, nullptr);
     if (of_guest != nullptr) of_guest->OnListening(false);
     if (polled[1].revents != 0) ReadAnswers();
@@ -195,16 +189,37 @@ bool PlannedService::Run(std::optional<Nanos> begin) {
       if (user >= 0) users_[user];
     }
     for (size_t i = 3; i < polled.size(); ++i) {
-      if (polled[i].revents == 0) continue;
-      i < first_other ? ReceiveFromUser(polled[i].fd) : others_.Refuse(polled[i].fd);
+      if (polled[i].revents != 0) ReceiveFromUser(polled[i].fd);
     }
     ExecuteInputOfAllUsers();
   }
   return false;
 }
 
+// Returns false if the frame is an answer.
+bool PlannedService::TakeNotice(std::string_view frame) {
+  Notice kind = {};
+  frame.copy(reinterpret_cast<char*>(&kind), sizeof kind);
+  if (kind > Notice::kChangeOfOtherNodes) return false;
+  frame.remove_prefix(sizeof kind);
+  if (kind == Notice::kLine) Say(std::string(frame));
+  if (kind == Notice::kFailure) {
+    refusal_ = frame;
+    failed_ = true;
+  }
+  if (kind != Notice::kChangeOfOtherNodes) return true;
+  const Step change = DecodePlan(frame).value().steps.front();
+  model::OtherNodes& others = service_.other_nodes();
+  change.op == Op::kSay
+      ? others.Store(change.peer,
+                     {change.node, static_cast<uint32_t>(change.context), change.bytes})
+      : void(others.Take(change));
+  return true;
+}
+
 void PlannedService::ReadAnswers() {
   while (const auto answer = service_.alive() ? service_.TakeAnswer() : std::nullopt) {
+    if (TakeNotice(*answer)) continue;
     if (asked_.empty()) break;
     const Question question = asked_.front();
     asked_.pop_front();
@@ -252,6 +267,7 @@ void PlannedService::ActOnService(ServiceAction action) {
   }
   switch (action) {
     case ServiceAction::kKill:
+      if (service_.state().cluster.has_model_run()) ReadAnswers();  // for the notices
       service_.Kill();
       return FailOpenQuestions();
     case ServiceAction::kStop:
@@ -261,6 +277,19 @@ void PlannedService::ActOnService(ServiceAction action) {
     case ServiceAction::kStart:
       if (auto started = service_.Start(); !started) Say(started.error());
   }
+}
+
+bool PlannedService::OutlivesService(const Step& step) {
+  return OutlivesCorosync(step, options_.plan, {service_.other_nodes(), service_.state().cluster});
+}
+
+void PlannedService::TakeStepWithoutService(const Step& step, int user) {
+  const cmap::CsError result = service_.other_nodes().TakeWhileDead(step, keys_);
+  const std::string name = CsErrorName(static_cast<int32_t>(result));
+  if (options_.environment != nullptr) options_.environment->OnStep(step, name);
+  if (user < 0 && result != cmap::CsError::kOk) TraceStep(step, name);
+  if (model::RestartsLocalNode(step, keys_)) ActOnService(ServiceAction::kStart);
+  SendToUser(user, name);
 }
 
 void PlannedService::CarryOut(const Step& step, int user) {
@@ -279,7 +308,10 @@ void PlannedService::CarryOut(const Step& step, int user) {
     if (user >= 0) SendToUser(user, "CS_OK");
     return;
   }
+  if (!service_.alive() && OutlivesService(step)) return TakeStepWithoutService(step, user);
   if (step.op == Op::kReload && service_.alive()) service_.RememberReload(step);
+  if (service_.alive() && (ChangesMembership(step) || IsOfGroupPeer(step.op)))
+    static_cast<void>(service_.other_nodes().Take(step));
   Plan plan;
   plan.steps.push_back(step);
   AskService(PlanCommand(plan, step.id), {.user = user, .step = user < 0 ? &step : nullptr});
@@ -291,7 +323,8 @@ void PlannedService::ScheduleOrCarryOut(const Step& step, int user) {
     return SendToUser(user, "CS_OK");
   }
   const bool asks = step.op != Op::kService && step.op != Op::kSignal && step.op != Op::kInput;
-  if (asks && service_.alive() && !service_.stopped()) return CarryOut(step, user);
+  if (asks && (service_.alive() ? !service_.stopped() : OutlivesService(step)))
+    return CarryOut(step, user);
   if (step.op != Op::kGet || step.by != Actor::kClient) CarryOut(step, -1);
   SendToUser(user, !asks ? "CS_OK" : service_.alive() ? "stopped" : "dead");
 }
@@ -306,6 +339,9 @@ void PlannedService::AskService(const std::string& command, const Question& ques
 // An empty answer means that the service has ended.
 void PlannedService::DeliverAnswer(const Question& question, std::string_view answer) {
   auto result = static_cast<int32_t>(cmap::CsError::kLibrary);
+  if (question.wants_text)
+    return SendToUser(question.user,
+                      answer.empty() ? "dead" : std::string(answer.substr(sizeof result)));
   Plan told;
   if (answer.size() >= sizeof result) {
     std::memcpy(&result, answer.data(), sizeof result);
@@ -416,9 +452,20 @@ void PlannedService::ExecuteEncodedOrder(int user, std::string_view order) {
     return SendToUser(
         user, "CS_OK " + std::to_string(state.clients) + " " + std::to_string(state.damaged));
   }
+  if (number <= kAsksForMembers) return AnswerQuestionOfTest(user, number, plan->steps.front());
   Step& step = ordered_.emplace_back(std::move(plan->steps.front()));
   step.id = static_cast<int32_t>(number);
   ScheduleOrCarryOut(step, user);
+}
+
+void PlannedService::AnswerQuestionOfTest(int user, int64_t question, const Step& step) {
+  if (question == kAsksForMessages) {
+    ReadAnswers();
+    return SendToUser(user, service_.other_nodes().TextOfMessages(step.peer, step.context));
+  }
+  if (service_.stopped()) return SendToUser(user, "stopped");
+  AskService(std::string("Q").append(reinterpret_cast<const char*>(&question), sizeof question),
+             {.user = user, .wants_text = true});
 }
 
 void PlannedService::ArmFaults(int user, const Plan& plan, bool at_once) {
@@ -441,7 +488,10 @@ void PlannedService::TellLastKeys() {
   service_.Ask("L");
   // The service answers in order, so first skip its answers to the questions that are still open.
   for (size_t left = asked_.size() + 1; left > 0; --left) {
-    for (bool has_ended = false; !service_.TakeAnswer();) {
+    for (bool has_ended = false;;) {
+      const auto frame = service_.TakeAnswer();
+      if (frame && TakeNotice(*frame)) continue;
+      if (frame) break;
       if (has_ended) return;
       pollfd polled = {service_.fd(), POLLIN, 0};
       poll(&polled, 1, -1);

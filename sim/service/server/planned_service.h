@@ -42,7 +42,6 @@
 #include "sim/core/scheduler.h"
 #include "sim/plan/plan.h"
 #include "sim/service/cmap/store.h"
-#include "sim/service/server/other_services.h"
 #include "sim/service/server/service_process.h"
 
 namespace cmapsim::server {
@@ -53,10 +52,8 @@ inline constexpr int64_t kReplacesPlan = -2;
 struct PlannedServiceOptions {
   Plan plan;
   std::string name = "cmap";
-  std::string control = {};  // path of the socket; empty: there is none
-  // The service has a network namespace of its own, so it also takes the names of corosync's other
-  // services.
-  bool alone = false;
+  std::string control = {};    // path of the socket; empty: there is none
+  bool serves_others = false;  // also cfg, CPG, quorum and votequorum
   // Gets a line for everything that did not go as planned.
   std::function<void(const std::string& line)> say = {};
   // At the end, gets the plan with the steps and faults that users have added,
@@ -85,8 +82,10 @@ class PlannedService {
 
   [[nodiscard]] tl::expected<void, std::string> Start();
   // The steps' `after` counts from `begin` of CLOCK_MONOTONIC, or from now. Returns false if the
-  // service ended by itself. `say` has then got a line about it.
+  // service ended by itself. `say` has then got a line about it, unless there is a refusal().
   [[nodiscard]] bool Run(std::optional<Nanos> begin = {});
+  // Why Run has returned false, if a client has sent a request that is not simulated.
+  [[nodiscard]] const std::string& refusal() const { return refusal_; }
   // Gives the ServerEnvironment the keys when Run has returned, unless the service is dead.
   void TellLastKeys();
 
@@ -101,6 +100,7 @@ class PlannedService {
     int user = -1;
     const Step* step = nullptr;
     bool dump = false;
+    bool wants_text = false;  // the command is 'Q'
   };
 
   [[nodiscard]] tl::expected<void, std::string> ListenOnControlSocket();
@@ -113,7 +113,10 @@ class PlannedService {
   void AskService(const std::string& command, const Question& question);
   void DeliverAnswer(const Question& question, std::string_view answer);
   void SendToUser(int user, const std::string& text);
-  void ReportRefusedService(const std::string& service) const;
+  [[nodiscard]] bool TakeNotice(std::string_view frame);
+  [[nodiscard]] bool OutlivesService(const Step& step);
+  void TakeStepWithoutService(const Step& step, int user);
+  void AnswerQuestionOfTest(int user, int64_t question, const Step& step);
   void ReadAnswers();
   void AwaitAnswers();
   void HandleProcessChange();
@@ -130,7 +133,6 @@ class PlannedService {
   PlannedServiceOptions options_;
   cmap::KeyTable keys_;
   ServiceProcess service_;
-  OtherServices others_;
   Scheduler scheduler_;
   Nanos begin_ns_ = 0;  // from when the steps of the plan count
   int signals_ = -1;
@@ -139,6 +141,7 @@ class PlannedService {
   std::deque<Question> asked_;
   std::deque<Step> ordered_;  // questions have pointers to them
   bool failed_ = false;
+  std::string refusal_;
   std::vector<Fault> added_faults_;  // for `conclude`
   std::string traced_steps_;
 };

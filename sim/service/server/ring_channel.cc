@@ -54,11 +54,12 @@ class SharedRing {
 class RingChannel final : public Channel {
  public:
   RingChannel(SharedRing requests, SharedRing responses, SharedRing events,
-              std::function<bool()> corrupts)
+              const ChannelOptions& options)
       : requests_(std::move(requests)),
         responses_(std::move(responses)),
         events_(std::move(events)),
-        corrupts_(std::move(corrupts)) {}
+        corrupts_(options.corrupts_chunk),
+        is_of_cmap_(options.is_of_cmap) {}
 
   ~RingChannel() override {
     for (SharedRing* const ring : {&requests_, &responses_, &events_}) ring->ring().DropReference();
@@ -69,7 +70,7 @@ class RingChannel final : public Channel {
     const auto chunk = requests_.ring().Peek();
     if (!chunk) return Received::kNonsense;
     if (chunk->empty()) return Received::kNothing;  // as in libqb, it blocks all later chunks
-    message.assign(wire::ReadChunk(requests_.ring(), *chunk));
+    message.assign(is_of_cmap_ ? wire::ReadChunk(requests_.ring(), *chunk) : *chunk);
     requests_.ring().Reclaim();
     return Received::kMessage;
   }
@@ -92,6 +93,7 @@ class RingChannel final : public Channel {
   SharedRing responses_;
   SharedRing events_;
   std::function<bool()> corrupts_;
+  bool is_of_cmap_;
 };
 
 std::array<std::string, 3> NamesOfRings(const ChannelOptions& options) {
@@ -125,7 +127,7 @@ std::unique_ptr<Channel> OpenRingChannel(const ChannelOptions& options, const Ri
     return SharedRing(all[i], files[2 * i], files[2 * i + 1],
                       wire::RingDataSize(options.max_message));
   };
-  return std::make_unique<RingChannel>(ring(0), ring(1), ring(2), options.corrupts_chunk);
+  return std::make_unique<RingChannel>(ring(0), ring(1), ring(2), options);
 }
 
 }  // namespace cmapsim::server

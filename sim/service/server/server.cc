@@ -1,5 +1,6 @@
 #include "sim/service/server/server.h"
 
+#include <fcntl.h>
 #include <sched.h>
 #include <signal.h>
 #include <sys/epoll.h>
@@ -76,14 +77,20 @@ Server::Server(ServerOptions options)
         return faults_.Inject(kind, nth, changes);
       }),
       endpoint_(*this, inject_, state_.counts),
-      service_(*options_.first_keys) {
+      service_(*options_.first_keys),
+      cluster_(*this, endpoint_, service_, options_.plan != nullptr ? *options_.plan : empty_plan_,
+               {options_.others, state_.cluster}) {
   service_.SetNotify([this](cmap::ConnectionId to, const cmap::Notification& notification) {
     const auto client = clients_.find(to);
     if (client != clients_.end()) Notify(*client->second, notification);
   });
-  service_.SetWatch([this](std::string_view, const cmap::ValueView*) { encoded_keys_.clear(); });
+  service_.SetWatch([this](std::string_view key, const cmap::ValueView* value) {
+    encoded_keys_.clear();
+    cluster_.OnKeyChanged(key, value);
+  });
   cmap::StartAfter(service_, options_.reloads);
   if (options_.plan != nullptr) cmap::SetFirstStatistics(service_, *options_.plan);
+  cluster_.BeginProcess(options_.downtime_ns, options_.reloads);
   // In a world the plan's peer is there before the program, as on the virtual host.
   if (options_.environment != nullptr) {
     service_.Connect(kLeader, options_.transport, cmap::kVirtualPeer);
@@ -95,30 +102,57 @@ Server::~Server() {
   for (const int fd : {listener_, signals_, epoll_}) {
     if (fd >= 0) close(fd);
   }
+  for (const int fd : other_listeners_) close(fd);
 }
 
-tl::expected<void, std::string> Server::Bind() {
-  const auto failed = [this](const char* what) {
-    return tl::unexpected("cannot serve " + options_.name + ": " + what + ": " +
-                          std::strerror(errno));
+tl::expected<int, std::string> Server::ListenOn(std::string_view name) const {
+  const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+  const auto failed = [&](const char* what) {
+    const int error = errno;
+    if (fd >= 0) close(fd);
+    if (error != EADDRINUSE) {
+      return tl::unexpected("cannot serve " + std::string(name) + ": " + what + ": " +
+                            std::strerror(error));
+    }
+    return tl::unexpected(
+        "the name " + std::string(name) +
+        " is already in use in this network namespace, perhaps by a real corosync; pass a command "
+        "after -- to run it in a private namespace, or use another --name");
   };
-  most_descriptors_ = RaiseDescriptorLimit();
-  epoll_ = epoll_create1(EPOLL_CLOEXEC);
-  listener_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-  if (epoll_ < 0 || listener_ < 0) return failed("socket");
-  const sockaddr_un address = AbstractAddress(options_.name);
-  if (options_.name.empty() || options_.name.size() >= sizeof address.sun_path - 1) {
+  if (epoll_ < 0 || fd < 0) return failed("socket");
+  const sockaddr_un address = AbstractAddress(std::string(name));
+  if (name.empty() || name.size() >= sizeof address.sun_path - 1) {
     errno = ENAMETOOLONG;
     return failed("invalid name");
   }
-  if (bind(listener_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
-    if (errno != EADDRINUSE) return failed("bind");
-    return tl::unexpected(
-        "the name " + options_.name +
-        " is already in use in this network namespace, perhaps by a real corosync; pass a command "
-        "after -- to run it in a private namespace, or use another --name");
+  if (bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
+    return failed("bind");
+  if (listen(fd, SOMAXCONN) != 0) return failed("listen");
+  return fd;
+}
+
+// The number of a client's stream is part of its files' names, and so of stored traces. Therefore
+// these listeners leave the low numbers free.
+tl::expected<void, std::string> Server::ListenForOtherServices() {
+  const auto first = static_cast<int>(std::min<size_t>(most_descriptors_ / 2, 500));
+  for (const std::string_view name : model::kServiceNames) {
+    const auto low = ListenOn(name);
+    if (!low) return tl::unexpected(low.error());
+    const int fd = fcntl(*low, F_DUPFD_CLOEXEC, first);
+    close(*low);
+    if (fd < 0) return tl::unexpected("cannot serve " + std::string(name) + ": no free descriptor");
+    AddToEpoll(fd, kOtherListener, static_cast<cmap::ConnectionId>(other_listeners_.size()));
+    other_listeners_.push_back(fd);
   }
-  if (listen(listener_, SOMAXCONN) != 0) return failed("listen");
+  return {};
+}
+
+tl::expected<void, std::string> Server::Bind() {
+  most_descriptors_ = RaiseDescriptorLimit();
+  epoll_ = epoll_create1(EPOLL_CLOEXEC);
+  const auto listener = ListenOn(options_.name);
+  if (!listener) return tl::unexpected(listener.error());
+  listener_ = *listener;
   sigset_t ends;
   sigemptyset(&ends);
   for (const int signal : {SIGTERM, SIGINT, SIGHUP}) sigaddset(&ends, signal);
@@ -133,7 +167,9 @@ tl::expected<void, std::string> Server::Bind() {
   }
   // Count the descriptors that belong to no client: the inherited ones and those opened above.
   other_descriptors_ = static_cast<size_t>(signals_) + 1;
-  return {};
+  if (!options_.serves_others) return {};
+  other_descriptors_ += std::size(model::kServiceNames);
+  return ListenForOtherServices();
 }
 
 void Server::AddToEpoll(int fd, Source source, cmap::ConnectionId id) const {
@@ -170,18 +206,20 @@ void Server::Run() {
       stats_ns_ = now_ns_ - now_ns_ % cmap::kStatsPeriod;
       if (service_.StatsUpdateDue()) service_.UpdateStats();
     }
+    // A request may depend on a timer that is due, such as the end of a ring's synchronisation.
+    cluster_.RunDueTimers();
     for (int i = 0; i < count; ++i) {
       const epoll_event& event = events[static_cast<size_t>(i)];
       HandleEvent(event.data.u64, event.events);
     }
-    if (now_ns_ >= sync_until_ns_ && sync_until_ns_ != 0) EndSync();
+    FollowSync();
     SendPendingMessages();
     if (now_ns_ - stats_ns_ >= cmap::kStatsPeriod) {
       stats_ns_ = now_ns_;
       if (service_.StatsUpdateDue()) service_.UpdateStats();
     }
     DisconnectSlowClients();
-    if (tells_keys && had_clients && clients_.empty() && last_id_ == 1) {
+    if (tells_keys && had_clients && clients_.empty() && last_id_ == 1 && !cluster_.NextDue()) {
       options_.environment->OnLastKeys(EncodedKeys());
       options_.environment->OnKeysHold(true);
     }
@@ -204,29 +242,32 @@ int Server::WaitForEvents(std::span<epoll_event> events) const {
       full_.empty() || options_.has_guest ? INT64_MAX : now_ns_ + retry_ms_ * kMillisecond;
   if (!due_.empty()) next_ns = std::min(next_ns, due_.begin()->first);
   if (sync_until_ns_ != 0) next_ns = std::min(next_ns, sync_until_ns_);
+  next_ns = std::min(next_ns, cluster_.NextDue().value_or(INT64_MAX));
   if (service_.StatsUpdateDue()) next_ns = std::min(next_ns, stats_ns_ + cmap::kStatsPeriod);
   const auto most = static_cast<int>(events.size());
   if (next_ns == INT64_MAX) return epoll_wait(epoll_, events.data(), most, -1);
   const Nanos wait_ns = std::max(next_ns, now_ns_) - now_ns_;
-  if (!options_.has_guest) {
+  if (!options_.has_guest && (!cluster_.has_started() || options_.environment == nullptr)) {
     const auto wait_ms = static_cast<int>((wait_ns + kMillisecond - 1) / kMillisecond);
     return epoll_wait(epoll_, events.data(), most, wait_ms);
   }
   const timespec wait = ToTimespec(wait_ns);
-  // Old kernels lack epoll_pwait2, but a guest runs in a world, which always provides it.
+  // Old kernels lack epoll_pwait2, but this server runs in a world, which always provides it.
   return static_cast<int>(
       syscall(SYS_epoll_pwait2, epoll_, events.data(), most, &wait, nullptr, 0));
 }
 
 void Server::HandleEvent(uint64_t tag, uint32_t events) {
   const auto source = static_cast<Source>(tag & 0xffffffff);
-  if (source == kListener) return Accept();
+  if (source == kListener) return Accept(listener_, std::nullopt);
+  if (source == kOtherListener)
+    return Accept(other_listeners_[tag >> 32], static_cast<model::Service>(tag >> 32));
   if (source == kControl) return ReadCommands();
   if (source == kSignals) return ReadSignals();
   const auto found = clients_.find(static_cast<cmap::ConnectionId>(tag >> 32));
   if (found == clients_.end()) return;  // an earlier event has disconnected it
   Client& client = *found->second;
-  if (source == kRequestSocket) return ReadRequests(client);
+  if (source == kRequestSocket) return void(ReadRequests(client));
   if ((events & (EPOLLHUP | EPOLLERR)) != 0) return Disconnect(client);
   if (client.channel == nullptr) return ReadSetup(client);
   ReadStream(client);
@@ -259,49 +300,101 @@ void Server::HoldUntilSynced(Client& client) {
   if (requests >= 0) epoll_ctl(epoll_, EPOLL_CTL_DEL, requests, nullptr);
 }
 
+// As in corosync, votequorum answers during a synchronisation.
+bool Server::IsInSyncStep(const Client& client) const {
+  return now_ns_ < sync_until_ns_ && client.service != model::Service::kVotequorum;
+}
+
+void Server::SetFlowControl(const Client& client) const {
+  if (client.channel == nullptr) return;
+  const bool is_held = IsInSyncStep(client) ||
+                       (is_cluster_synchronising_ && client.service != model::Service::kVotequorum);
+  client.channel->SetFlowControl(is_held ? wire::kReadsNoRequests : 0);
+}
+
 void Server::BeginSync(Nanos duration_ns) {
   sync_until_ns_ = std::max(sync_until_ns_, now_ns_ + duration_ns);
-  for (const auto& [id, client] : clients_) {
-    if (client->channel != nullptr) client->channel->SetFlowControl(wire::kReadsNoRequests);
-  }
+  for (const auto& [id, client] : clients_) SetFlowControl(*client);
 }
 
-void Server::EndSync() {
-  sync_until_ns_ = 0;
-  for (const auto& [id, client] : clients_) {
-    if (client->channel != nullptr) client->channel->SetFlowControl(0);
+// Updates the flow control, and reads the requests that no longer have to wait.
+void Server::FollowSync() {
+  const bool step_ends = sync_until_ns_ != 0 && now_ns_ >= sync_until_ns_;
+  if (step_ends) sync_until_ns_ = 0;
+  const bool is_synchronising = cluster_.IsSynchronising();
+  if (std::exchange(is_cluster_synchronising_, is_synchronising) != is_synchronising || step_ends) {
+    for (const auto& [id, client] : clients_) SetFlowControl(*client);
   }
-  for (const cmap::ConnectionId id : std::exchange(unsynced_, {})) {
+  bool has_read = false;
+  for (const cmap::ConnectionId id : std::set(unsynced_)) {
     const auto found = clients_.find(id);
-    if (found == clients_.end()) continue;
+    if (found == clients_.end() || IsInSyncStep(*found->second) ||
+        cluster_.Holds(found->second->service))
+      continue;
+    unsynced_.erase(id);
     const int requests = found->second->channel->request_fd();
     if (requests >= 0) AddToEpoll(requests, kRequestSocket, id);
-    ReadRequests(*found->second);
+    // Over shared memory, the bytes that announced these requests have been read.
+    for (bool has_more = true; has_more && clients_.contains(id);)
+      has_more = ReadRequests(*found->second);
+    has_read = true;
   }
+  if (has_read) FollowSync();  // a poll of the quorum device may have ended the synchronisation
 }
 
-void Server::ReadRequests(Client& client) {
-  if (now_ns_ < sync_until_ns_) return HoldUntilSynced(client);
-  for (int i = 0; i < kRequestsInARow; ++i) {
+bool Server::AnswerOtherRequest(Client& client) {
+  const wire::OtherRequest request = wire::ClassifyRequest(*client.service, request_);
+  if (!request.is_simulated) {
+    if (options_.environment != nullptr) options_.environment->OnUnsimulated(request.Refusal());
+    SendNotice(Notice::kFailure, request.Refusal());
+    return true;
+  }
+  if (!request.is_multicast()) {
+    if (!endpoint_.Admit(client.id)) return false;
+    if (options_.environment != nullptr)
+      options_.environment->OnRequest(client.id - 1, request, endpoint_.request());
+  }
+  cluster_.CarryOut(client.id, request, request_);
+  return true;
+}
+
+bool Server::AnswerRequest(Client& client) {
+  const wire::Request request = wire::ParseRequest(request_);
+  if (request.id == wire::kDisconnect) {
+    Disconnect(client);
+    return false;
+  }
+  if (client.service) return AnswerOtherRequest(client);
+  if (!endpoint_.Admit(client.id)) return false;
+  if (options_.environment != nullptr) {
+    options_.environment->OnRequest(client.id - 1, request, endpoint_.request());
+  }
+  endpoint_.CarryOut(client.id, request.id, [&] {
+    const size_t largest = client.channel->largest_message();
+    if (wire::Answer(service_, client.id, request, largest, reply_))
+      endpoint_.Reply(client.id, reply_);
+  });
+  return true;
+}
+
+bool Server::ReadRequests(Client& client) {
+  int count = 0;
+  for (; count < kRequestsInARow; ++count) {
+    if (IsInSyncStep(client) || cluster_.Holds(client.service)) {
+      HoldUntilSynced(client);
+      return false;
+    }
     const Received received = client.channel->Receive(request_);
     if (received == Received::kNothing) break;
-    if (received == Received::kNonsense) return Disconnect(client);
-    const wire::Request request = wire::ParseRequest(request_);
-    if (request.id == wire::kDisconnect) return Disconnect(client);
-    if (!endpoint_.Admit(client.id)) return;
-    if (options_.environment != nullptr) {
-      options_.environment->OnRequest(client.id - 1, request, endpoint_.request());
-    }
-    endpoint_.CarryOut(client.id, request.id, [&] {
-      const size_t largest = client.channel->largest_message();
-      if (wire::Answer(service_, client.id, request, largest, reply_))
-        endpoint_.Reply(client.id, reply_);
-    });
+    if (received == Received::kNonsense) Disconnect(client);
+    if (received == Received::kNonsense || !AnswerRequest(client)) return false;
     // If the socket has more requests, epoll reports it again. Trying recv until it fails would
     // cost one system call more for each request.
     if (client.channel->request_fd() >= 0) break;
   }
-  if (client.channel->broken()) Disconnect(client);
+  if (!client.channel->broken()) return count == kRequestsInARow;
+  Disconnect(client);
+  return false;
 }
 
 }  // namespace cmapsim::server

@@ -1,4 +1,4 @@
-// The CMAP service on a real machine. libqb's clients connect to it as to corosync.
+// The simulated corosync on a real machine. libqb's clients connect to it as to corosync.
 //
 //   auto server = Server::Listen({.name = "cmap", .transport = Transport::kShm});
 //   if (!server) return FailWith(server.error());      // for example, the name is taken
@@ -6,10 +6,10 @@
 //
 // The server has one thread and one epoll, and it never waits for a client. A client that sends
 // invalid data, does not complete its set-up or never reads loses only its own connection. The
-// state machine is that of the virtual host (sim/service/cmap), and so are the messages
-// (sim/service/wire). The *leader*, the process that has started the server (service_process.h),
-// sends commands over `control`. The two are separate because clients look at the service's
-// process, which is therefore really killed and stopped.
+// state machines are those of the virtual host (sim/service/cmap and model), and so are the
+// messages (sim/service/wire). The *leader*, the process that has started the server
+// (service_process.h), sends commands over `control`. The two are separate because clients look at
+// the service's process, which is therefore really killed and stopped.
 //
 // This is not libqb's server (qb_ipcs), because one client can stop that for all others. After it
 // has read a request from a ring, it waits for the request's byte without a limit. A shared file
@@ -41,6 +41,7 @@
 #include "sim/service/cmap/store.h"
 #include "sim/service/server/channel.h"
 #include "sim/service/server/endpoint.h"
+#include "sim/service/server/served_cluster.h"
 #include "sim/service/server/server_environment.h"
 #include "sim/service/server/server_faults.h"
 #include "sim/service/server/spare_rings.h"
@@ -58,10 +59,13 @@ struct ServerOptions {
   uint64_t seed = 0;
   const Plan* plan = nullptr;      // has the first statistics, and must outlive the server
   std::vector<Step> reloads = {};  // that edited corosync.conf before this process began
-  int control = -1;                // a stream to the leader; -1: there is none
-  bool serves_all = false;         // any user may connect, as under `run`
-  bool has_guest = false;          // as in PlannedServiceOptions
-  bool has_plan_client = false;    // likewise
+  bool serves_others = false;      // also cfg, CPG, quorum and votequorum; this needs a `plan`
+  model::OtherNodes others = {};   // as they are when this process begins
+  std::optional<Nanos> downtime_ns = {};  // since the end of the last process, if there was one
+  int control = -1;                       // a stream to the leader; -1: there is none
+  bool serves_all = false;                // any user may connect, as under `run`
+  bool has_guest = false;                 // as in PlannedServiceOptions
+  bool has_plan_client = false;           // likewise
   bool tells_last_keys = false;
   ServerEnvironment* environment = nullptr;
   std::string spare_directory = {};  // for SpareRings
@@ -74,7 +78,14 @@ inline constexpr size_t kMostQueuedBytes = size_t{256} << 20;
 // The leader's own connection to the state machine, for steps of others.
 inline constexpr cmap::ConnectionId kLeader = -1;
 
-class Server : private Endpoint::Below {
+// In place of a cs_error_t, these begin a frame that answers no command (see Framed).
+enum class Notice : int32_t {
+  kChangeOfOtherNodes = -1,  // then EncodePlan of that step (ServedCluster::Host)
+  kLine = -2,                // then a line for the user
+  kFailure = -3,             // likewise, and the run must end
+};
+
+class Server : private ServedCluster::Host {
  public:
   [[nodiscard]] static tl::expected<std::unique_ptr<Server>, std::string> Listen(
       ServerOptions options);
@@ -87,6 +98,7 @@ class Server : private Endpoint::Below {
  private:
   struct Client {
     cmap::ConnectionId id = 0;
+    std::optional<model::Service> service;  // nothing: CMAP
     int stream = -1;
     pid_t pid = 0;
     Owner owner;
@@ -100,18 +112,21 @@ class Server : private Endpoint::Below {
   };
   using Clients = std::map<cmap::ConnectionId, std::unique_ptr<Client>>;
 
-  // The source of an epoll event. The client's id stands in the upper half of the event's data.
-  enum Source : uint32_t { kListener, kSignals, kControl, kStream, kRequestSocket };
+  // The source of an epoll event. The upper half of the event's data has the client's id, or the
+  // model::Service of a listener.
+  enum Source : uint32_t { kListener, kOtherListener, kSignals, kControl, kStream, kRequestSocket };
 
   explicit Server(ServerOptions options);
   [[nodiscard]] tl::expected<void, std::string> Bind();
+  [[nodiscard]] tl::expected<int, std::string> ListenOn(std::string_view name) const;
+  [[nodiscard]] tl::expected<void, std::string> ListenForOtherServices();
   void AddToEpoll(int fd, Source source, cmap::ConnectionId id) const;
   void HandleEvent(uint64_t tag, uint32_t events);
   void ReplaceFaultsIfChanged();
   [[nodiscard]] int WaitForEvents(std::span<epoll_event> events) const;
 
   // How clients come and go (server_connect.cc).
-  void Accept();
+  void Accept(int listener, std::optional<model::Service> service);
   void ReadSetup(Client& client);
   void AnswerSetup(Client& client);
   [[nodiscard]] int WhyRefused(const Client& client);  // 0 or an errno
@@ -123,14 +138,21 @@ class Server : private Endpoint::Below {
 
   // Requests.
   void ReadStream(Client& client);
-  void ReadRequests(Client& client);
+  bool ReadRequests(Client& client);  // returns true if more may be waiting
+  // These two return false if the client has gone, or the request is not carried out.
+  [[nodiscard]] bool AnswerRequest(Client& client);
+  [[nodiscard]] bool AnswerOtherRequest(Client& client);
+  [[nodiscard]] bool IsInSyncStep(const Client& client) const;
   void HoldUntilSynced(Client& client);
   void BeginSync(Nanos duration_ns);
-  void EndSync();
+  void SetFlowControl(const Client& client) const;
+  void FollowSync();
   void ReadSignals();
 
   // Replies and events (server_sending.cc).
   void Notify(Client& client, const cmap::Notification& notification);
+  void LimitQueuedEvents();
+  void SendOtherEvent(Endpoint::ClientId id, std::string_view bytes) override;
   void SendWakeups(Client& client);
   void SendPendingMessages();
   Nanos Now() override { return now_ns_; }
@@ -147,6 +169,9 @@ class Server : private Endpoint::Below {
 
   // Commands of the leader (server_commands.cc).
   void ReadCommands();
+  void SendNotice(Notice kind, std::string_view bytes) const;
+  void OnChangeOfOtherNodes(const Step& change) override;
+  [[nodiscard]] cmap::CsError TakeStep(const Step& step);
   [[nodiscard]] std::string CarryOutCommand(std::string_view command);
   void ReportStepResult(const Step& step, cmap::CsError result);
   [[nodiscard]] std::vector<FirstKey> Keys() const;
@@ -160,8 +185,11 @@ class Server : private Endpoint::Below {
   wire::InjectFn inject_;
   Endpoint endpoint_;
   cmap::Service service_;
+  const Plan empty_plan_;
+  ServedCluster cluster_;
   int epoll_ = -1;
   int listener_ = -1;
+  std::vector<int> other_listeners_;  // by model::Service
   int signals_ = -1;
   size_t most_descriptors_ = 0;
   size_t other_descriptors_ = 0;
@@ -176,7 +204,8 @@ class Server : private Endpoint::Below {
   std::set<std::pair<Nanos, cmap::ConnectionId>> due_;  // when something is to be sent
   std::set<cmap::ConnectionId> full_;                   // without space for an event or a byte
   Nanos sync_until_ns_ = 0;                // until then no request is carried out; 0: now
-  std::set<cmap::ConnectionId> unsynced_;  // with requests from that time
+  bool is_cluster_synchronising_ = false;  // as the clients see it
+  std::set<cmap::ConnectionId> unsynced_;  // with requests that wait for either
   int retry_ms_ = 1;
   std::vector<cmap::ConnectionId> slow_clients_;  // disconnected when the request is done
 
@@ -192,7 +221,9 @@ class Server : private Endpoint::Below {
 //       see also kAtOnce
 //   'D': return all keys
 //   'L': give all keys to the ServerEnvironment
-// The answer is a cs_error_t of 4 bytes, then EncodePlan of the keys that were asked for.
+//   'Q' + kAsksForMembers or kAsksIfSettled, 8 bytes
+// The answer is a cs_error_t of 4 bytes, then EncodePlan of the keys that were asked for, or the
+// text that answers 'Q'.
 [[nodiscard]] std::string Framed(std::string_view bytes);
 // Takes the first frame off `buffer` and returns its content. Nothing if it is still incomplete.
 [[nodiscard]] std::optional<std::string> TakeFrame(std::string& buffer);

@@ -46,6 +46,30 @@ void Server::ReadCommands() {
   }
 }
 
+void Server::SendNotice(Notice kind, std::string_view bytes) const {
+  if (options_.control < 0) return;
+  const std::string notice(reinterpret_cast<const char*>(&kind), sizeof kind);
+  static_cast<void>(SendAll(options_.control, Framed(notice + std::string(bytes))));
+}
+
+void Server::OnChangeOfOtherNodes(const Step& change) {
+  Plan plan;
+  plan.steps.push_back(change);
+  std::string bytes;
+  EncodePlan(plan, bytes);
+  SendNotice(Notice::kChangeOfOtherNodes, bytes);
+}
+
+cmap::CsError Server::TakeStep(const Step& step) {
+  if (const auto result = cluster_.TakeStep(step)) return *result;
+  // Connect only if a step needs it, because the statistics show each connection.
+  if (step.by != Actor::kService && !service_.IsConnected(kLeader))
+    service_.Connect(kLeader, options_.transport, cmap::kVirtualPeer);
+  const cmap::CsError result = cmap::CarryOut(service_, kLeader, step);
+  if (step.op == Op::kReload) cluster_.OnReload(step);
+  return result;
+}
+
 void Server::ReportStepResult(const Step& step, cmap::CsError result) {
   if (options_.environment == nullptr) return;
   options_.environment->OnStep(step, CsErrorName(static_cast<int32_t>(result)));
@@ -71,10 +95,13 @@ std::string Server::CarryOutCommand(std::string_view command) {
   if (command.starts_with('L')) options_.environment->OnLastKeys(EncodedKeys());
   int64_t first = 0;
   std::optional<Plan> plan;
-  if (command.starts_with('P') && command.size() > sizeof first) {
-    std::memcpy(&first, command.data() + 1, sizeof first);
-    plan = DecodePlan(command.substr(1 + sizeof first));
+  if (command.size() > sizeof first) std::memcpy(&first, command.data() + 1, sizeof first);
+  if (command.starts_with('Q')) {
+    return std::string(reinterpret_cast<const char*>(&result), sizeof result) +
+           cluster_.AnswerQuestion(first);
   }
+  if (command.starts_with('P') && command.size() > sizeof first)
+    plan = DecodePlan(command.substr(1 + sizeof first));
   if (plan) {
     for (Step& step : plan->steps) step.id += first;
     for (const Fault& fault : plan->faults) {
@@ -95,11 +122,7 @@ std::string Server::CarryOutCommand(std::string_view command) {
         continue;
       }
       if (step.op != Op::kGet || step.by != Actor::kClient) {
-        // Connect only if a step needs it, because the statistics show each connection.
-        if (step.by != Actor::kService && !service_.IsConnected(kLeader)) {
-          service_.Connect(kLeader, options_.transport, cmap::kVirtualPeer);
-        }
-        result = cmap::CarryOut(service_, kLeader, step);
+        result = TakeStep(step);
         ReportStepResult(step, result);
         continue;
       }

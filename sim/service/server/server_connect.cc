@@ -97,7 +97,7 @@ size_t Server::DescriptorsLeft() const {
   return most_descriptors_ > used ? most_descriptors_ - used : 0;
 }
 
-void Server::Accept() {
+void Server::Accept(int listener, std::optional<model::Service> service) {
   while (true) {
     // A client sends its set-up request at once. If descriptors run short, disconnect the oldest
     // client that has not sent one.
@@ -108,10 +108,11 @@ void Server::Accept() {
         Disconnect(*oldest->second);
       }
     }
-    const int stream = accept4(listener_, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
+    const int stream = accept4(listener, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (stream < 0) return;
     auto client = std::make_unique<Client>();
     client->id = ++last_id_;
+    client->service = service;
     client->stream = stream;
     ucred peer = {};
     socklen_t size = sizeof peer;
@@ -155,7 +156,12 @@ int Server::WhyRefused(const Client& client) {
   if (DescriptorsLeft() < kSpareDescriptors) return EMFILE;
   if (!MayConnect(client.owner)) return EACCES;
   const uint32_t wanted = wire::ReadSetupRequest(client.received.data()).max_message;
-  return wanted > kLargestMessage ? ENOMEM : 0;
+  if (wanted > kLargestMessage) return ENOMEM;
+  const int error = client.service ? cluster_.Connect(client.id, *client.service) : 0;
+  if (error == 0) return 0;
+  options_.environment != nullptr ? options_.environment->OnVotequorumRefused()
+                                  : SendNotice(Notice::kLine, kWhyNoVotequorum);
+  return error;
 }
 
 // As in corosync 3.1.7 (cs_ipcs_connection_accept), root may connect, and the users and groups that
@@ -181,8 +187,14 @@ int Server::Connect(Client& client, std::string& response) {
   if (!MakeDirectoryWithSuffix(directory.data())) return errno;
   client.directory = directory.data();
   client.max_message = wire::ReadSetupRequest(client.received.data()).max_message;
-  const ChannelOptions options = {client.directory, options_.name, client.max_message, client.owner,
-                                  [this] { return endpoint_.CorruptsChunk(); }};
+  const bool is_of_cmap = !client.service;
+  const ChannelOptions options = {
+      .directory = client.directory,
+      .service = is_of_cmap ? options_.name : std::string(NameOf(*client.service)),
+      .max_message = client.max_message,
+      .owner = client.owner,
+      .corrupts_chunk = [this, is_of_cmap] { return is_of_cmap && endpoint_.CorruptsChunk(); },
+      .is_of_cmap = is_of_cmap};
   const bool shm = options_.transport == Transport::kShm;
   ChannelNames names;
   auto channel = shm ? OpenRings(options, spare_, names) : OpenSocketChannel(options, names);
@@ -195,13 +207,13 @@ int Server::Connect(Client& client, std::string& response) {
   // Record the size, so that Disconnect can check whether the files have shrunk. Do not record it
   // over sockets, where a correct client removes the only file when it finalizes.
   if (options_.has_guest && shm) client.directory_size = SizeOfDirectory(client.directory);
-  if (sync_until_ns_ != 0) client.channel->SetFlowControl(wire::kReadsNoRequests);
+  if (sync_until_ns_ != 0 || is_cluster_synchronising_) SetFlowControl(client);
   client.received = {};
   const int requests = client.channel->request_fd();
   if (requests >= 0) AddToEpoll(requests, kRequestSocket, client.id);
-  if (options_.has_plan_client) {
+  if (is_of_cmap && options_.has_plan_client) {
     service_.Connect(client.id, options_.transport);
-  } else {
+  } else if (is_of_cmap) {
     service_.Connect(client.id, options_.transport, {client.pid, NameOfProcess(client.pid)});
   }
   wire::WriteSetupResponse({.type = shm ? wire::kTypeShm : wire::kTypeSocket,
@@ -223,7 +235,8 @@ void Server::Disconnect(Client& client) {
   unsynced_.erase(gone->id);
   endpoint_.Forget(gone->id);
   close(gone->stream);
-  if (gone->channel != nullptr) service_.Disconnect(gone->id);
+  if (gone->channel != nullptr && !gone->service) service_.Disconnect(gone->id);
+  cluster_.Disconnect(gone->id);
   gone->channel.reset();
   if (!spare_.TakeBack(gone->directory)) RemoveDirectory(gone->directory);
 }

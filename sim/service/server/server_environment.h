@@ -9,11 +9,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/plan/plan.h"
 #include "sim/service/wire/messages.h"
+#include "sim/service/wire/other_requests.h"
 
 namespace cmapsim::server {
 
@@ -27,8 +29,11 @@ class ServerEnvironment {
   virtual void OnEvent() = 0;
   // Other faults in place of the plan's, once. None of them would have been injected before.
   [[nodiscard]] virtual const std::vector<Fault>* NewFaults() { return nullptr; }
-  // A client has asked for another service of corosync.
-  virtual void OnRefused(std::string_view service) = 0;
+  // A client has asked for votequorum, but the configuration has no quorum provider.
+  virtual void OnVotequorumRefused() = 0;
+  // A client has sent a request that is not simulated, so the run must end.
+  virtual void OnUnsimulated(const std::string& message) = 0;
+  virtual void OnRequest(int64_t connection, const wire::OtherRequest& request, int64_t nth) = 0;
   virtual void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) = 0;
   virtual void OnStep(const Step& step, std::string_view result) = 0;
   // The service is about to be stopped or killed, or its last client has left. `keys`: EncodeKeys.

@@ -19,6 +19,7 @@
 #include "sim/core/time.h"
 #include "sim/plan/fault.h"
 #include "sim/service/server/endpoint.h"
+#include "sim/service/server/served_cluster.h"
 
 namespace cmapsim::server {
 
@@ -28,6 +29,7 @@ inline constexpr size_t kMostFaults = 4096;
 // Only one process at a time writes them.
 struct PersistentCounters {
   Endpoint::Counts counts;
+  LastingCluster::Plain cluster = {};
   // When to restart or continue a process that a fault has killed or stopped; 0: never.
   Nanos restart_after_ns = 0;
   Nanos continue_after_ns = 0;

@@ -45,6 +45,16 @@ void Server::Notify(Client& client, const cmap::Notification& notification) {
   if (options_.environment != nullptr) options_.environment->OnEvent();
   wire::EncodeNotification(notification, head_);
   endpoint_.Event(client.id, {head_, notification.new_value.bytes, notification.old_value.bytes});
+  LimitQueuedEvents();
+}
+
+void Server::SendOtherEvent(Endpoint::ClientId id, std::string_view bytes) {
+  if (ClientOf(id).channel == nullptr || std::ranges::count(slow_clients_, id) > 0) return;
+  endpoint_.Event(id, {bytes});
+  LimitQueuedEvents();
+}
+
+void Server::LimitQueuedEvents() {
   if (endpoint_.queued_bytes() <= kMostQueuedBytes) return;
   slow_clients_.push_back(static_cast<cmap::ConnectionId>(endpoint_.ClientWithLargestQueue()));
   endpoint_.Forget(slow_clients_.back());

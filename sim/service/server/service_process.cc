@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "sim/core/process/files.h"
+#include "sim/core/real_machine.h"
 
 namespace cmapsim::server {
 namespace {
@@ -72,6 +73,7 @@ tl::expected<void, std::string> ServiceProcess::Start() {
     return tl::unexpected(std::string("cannot start the service: socketpair: ") +
                           std::strerror(errno));
   }
+  options_.downtime_ns = ended_ns_ ? std::optional(RealNow() - *ended_ns_) : std::nullopt;
   const pid_t leader = getpid();
   pid_ = fork();
   if (pid_ == 0) {
@@ -102,6 +104,7 @@ void ServiceProcess::ClearProcessState() {
   link_ = -1;
   pid_ = -1;
   stopped_ = false;
+  ended_ns_ = RealNow();
   state_->clients = 0;
   received_.clear();
 }

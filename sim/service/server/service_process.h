@@ -39,10 +39,12 @@ class ServiceProcess {
   [[nodiscard]] bool alive() const { return pid_ > 0; }
   [[nodiscard]] bool stopped() const { return stopped_; }
   [[nodiscard]] PersistentCounters& state() const { return *state_; }
-  // Processes that start later have this transport and seed.
+  // The next process is the first of a new plan, with this transport and seed.
   void Reconfigure(Transport transport, uint64_t seed) {
     options_.transport = transport;
     options_.seed = seed;
+    ended_ns_.reset();
+    if (state_->cluster.has_model_run()) state_->cluster = {};
   }
   // Arms a fault for processes that start later. A running one must get a command.
   void Arm(const Fault& fault);
@@ -50,6 +52,9 @@ class ServiceProcess {
 
   // Processes that start later find the corosync.conf that this reload has left.
   void RememberReload(const Step& reload) { options_.reloads.push_back(reload); }
+
+  // Processes that start later begin with these.
+  [[nodiscard]] model::OtherNodes& other_nodes() { return options_.others; }
 
   void Ask(std::string_view command);
   [[nodiscard]] int fd() const { return link_; }  // -1: there is no process
@@ -67,6 +72,7 @@ class ServiceProcess {
   PersistentCounters* state_;
   pid_t pid_ = -1;
   bool stopped_ = false;
+  std::optional<Nanos> ended_ns_;  // of the last process
   int link_ = -1;
   std::string received_;
   std::vector<pid_t> killed_;  // their files in /dev/shm still exist

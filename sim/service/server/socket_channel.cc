@@ -90,8 +90,10 @@ class Datagrams {
 
 class SocketChannel final : public Channel {
  public:
-  SocketChannel(std::unique_ptr<SharedFile> control, uint32_t max_message)
-      : control_(std::move(control)), max_message_(max_message) {}
+  SocketChannel(std::unique_ptr<SharedFile> control, const ChannelOptions& options)
+      : control_(std::move(control)),
+        max_message_(options.max_message),
+        inbox_(max_message_, options.is_of_cmap) {}
 
   // 0 or an errno.
   int Bind(const std::string& base) {
@@ -141,7 +143,7 @@ class SocketChannel final : public Channel {
   uint32_t max_message_;
   Datagrams requests_{max_message_};  // and their responses
   Datagrams events_{max_message_};
-  wire::Inbox inbox_{max_message_};
+  wire::Inbox inbox_;
 };
 
 }  // namespace
@@ -156,7 +158,7 @@ OpenedChannel OpenSocketChannel(const ChannelOptions& options, ChannelNames& nam
   names = {options.directory + "/qb-control-" + options.service, base, {}};
   auto control = SharedFile::Create(names.request, kControlSize, 1, options.owner);
   if (!control) return tl::unexpected(control.error());
-  auto channel = std::make_unique<SocketChannel>(std::move(*control), options.max_message);
+  auto channel = std::make_unique<SocketChannel>(std::move(*control), options);
   if (const int error = channel->Bind(base)) return tl::unexpected(error);
   return channel;
 }

@@ -20,8 +20,8 @@ SpareRings::SpareRings(std::string directory, const std::string& service) {
 }
 
 const RingFiles* SpareRings::Lend(const ChannelOptions& options) {
-  const bool fit = options.max_message == own_.max_message && options.owner.uid == own_.owner.uid &&
-                   options.owner.gid == own_.owner.gid;
+  const bool fit = options.service == own_.service && options.max_message == own_.max_message &&
+                   options.owner.uid == own_.owner.uid && options.owner.gid == own_.owner.gid;
   if (!files_ || lent_to_ || !fit ||
       std::rename(own_.directory.c_str(), options.directory.c_str()) != 0)
     return nullptr;

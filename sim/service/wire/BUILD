@@ -4,8 +4,12 @@ load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
 
 cc_component(
     name = "wire",
-    apart = ["answer.cc"],
-    deps = ["//sim/service/cmap"],
+    apart = [
+        "answer.cc",
+        "other_answers.cc",
+        "other_events.cc",
+    ],
+    deps = ["//sim/service/model"],
 )
 
 cc_component_tests(deps = [":wire"])

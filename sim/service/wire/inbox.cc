@@ -20,6 +20,7 @@ std::optional<std::string_view> Inbox::Take(std::string_view datagram) {
   if (size == 0 || size > max_message_) return std::nullopt;
   // Copy at least the whole header, because libqb has already read it to learn the size.
   const std::string_view taken = datagram.substr(0, std::max(size, kRequestHead));
+  if (!is_of_cmap_) return taken;
   memory_.resize(std::max(memory_.size(), taken.size()));
   CopyBytes(memory_.data(), taken);
   const size_t needed = BytesThatDaemonReads(memory_);

@@ -25,7 +25,9 @@ namespace cmapsim::wire {
 // The receive buffer of one connection over sockets, which keeps the bytes of earlier requests.
 class Inbox {
  public:
-  explicit Inbox(uint32_t max_message = 0) : max_message_(max_message) {}
+  // The requests of other services are returned as they have come.
+  explicit Inbox(uint32_t max_message = 0, bool is_of_cmap = true)
+      : max_message_(max_message), is_of_cmap_(is_of_cmap) {}
 
   // The view is valid until the next call. Nothing: the server disconnects the client. libqb itself
   // would write a request of more than `max_message` bytes beyond its memory.
@@ -33,6 +35,7 @@ class Inbox {
 
  private:
   uint32_t max_message_;
+  bool is_of_cmap_;
   std::string memory_;
 };
 

@@ -15,6 +15,9 @@ inline namespace corosync {
 
 inline constexpr char kConfigurationPath[] = "/etc/corosync/corosync.conf";
 
+// Has the text of --config for a test program with the simulated corosync.
+inline constexpr char kConfigurationVariable[] = "CMAPSIM_SIMULATED_CONFIGURATION";
+
 // Lines for the section `totem`.
 inline constexpr std::string_view kWithoutEncryption =
     "  crypto_cipher: none\n  crypto_hash: none\n";

@@ -3,40 +3,19 @@
 #include <set>
 
 #include "sim/plan/fresh_corosync.h"
-#include "testing/fuzz/inputs/cluster_view.h"
-#include "testing/fuzz/inputs/votequorum.h"
+#include "sim/service/model/cluster_keys.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-constexpr std::string_view kOfMembers = "runtime.members.";
-constexpr char kProvider[] = "quorum.provider";
+using model::KeyReader;
 
-// Returns the keys of votequorum and of the members, as corosync 3.1.7 has them once all nodes have
-// joined.
+constexpr std::string_view kOfMembers = "runtime.members.";
+
 KeyValues ClusterKeys(const KeyReader& keys) {
-  const ClusterView cluster = ReadCluster(keys);
-  KeyValues made = Votequorum(keys, cluster).Keys();
-  made.emplace(kProvider, Value::String("corosync_votequorum"));
-  // Stored inputs have these keys also in a cluster that is not quorate.
-  made["runtime.votequorum.lowest_node_id"] =
-      Value::Integer(ValueType::kUInt32, cluster.members.front());
-  made["runtime.votequorum.highest_node_id"] =
-      Value::Integer(ValueType::kUInt32, cluster.members.back());
-  if (const auto waits = made.find("runtime.votequorum.wait_for_all_status"); waits != made.end())
-    waits->second = Value::Integer(ValueType::kUInt8, 0);
-  for (const ListedNode& node : cluster.nodes) {
-    const std::string member = std::string(kOfMembers) + std::to_string(node.id) + ".";
-    std::string addresses;
-    for (const auto& [number, link] : node.links)
-      addresses += "r(" + std::to_string(number) + ") ip(" + link.address + ") ";
-    made.emplace(member + "config_version",
-                 Value::Integer(ValueType::kUInt64, keys.Number("totem.config_version")));
-    made.emplace(member + "ip", Value::String(addresses));
-    made.emplace(member + "join_count", Value::Integer(ValueType::kUInt32, 1));
-    made.emplace(member + "status", Value::String("joined"));
-  }
+  KeyValues made = VotequorumKeys(keys);
+  made.merge(MemberKeys(keys));
   return made;
 }
 
@@ -70,8 +49,9 @@ Plan WithClusterKeys(Plan plan) {
 }
 
 void UpdateKeysDerivedFromNodelist(const KeyValues& first, ChangedKeys& changed) {
-  // An input may not delete quorum.provider, because the simulated votequorum answers in any case.
-  std::erase_if(changed, [](const auto& each) { return each.first == kProvider && !each.second; });
+  // An input may not delete quorum.provider, so that stored inputs keep their votequorum.
+  std::erase_if(changed,
+                [](const auto& each) { return each.first == model::kProviderKey && !each.second; });
   if (changed.empty()) return;
   const KeyValues before = ClusterKeys(first, {});
   const KeyValues after = ClusterKeys(first, changed);

@@ -7,7 +7,6 @@
 #include "sim/service/cmap/configuration/configuration.h"
 #include "sim/service/cmap/configuration/totem_settings.h"
 #include "sim/service/cmap/rules.h"
-#include "testing/fuzz/inputs/cluster_view.h"
 #include "testing/fuzz/inputs/corosync_keys.h"
 
 namespace cmapsim {
@@ -291,7 +290,8 @@ void KeyChanges::GrowSingleNodeTo(uint32_t count) {
   if (CountNodes() != 1 || Find(KeyOfListedNode(0, "ring0_addr")) == nullptr) return;
   for (uint32_t place = 1; place < count && plan_.steps.size() < kMostSteps; ++place) {
     const Value* const host = Find(AddNode(0) + "ring0_addr");
-    if (host != nullptr && IsNumericAddress(host->bytes)) plan_.steps.back().name = host->bytes;
+    if (host != nullptr && model::IsNumericAddress(host->bytes))
+      plan_.steps.back().name = host->bytes;
   }
 }
 

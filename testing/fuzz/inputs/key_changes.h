@@ -14,6 +14,7 @@
 
 #include "sim/plan/plan.h"
 #include "sim/service/cmap/store.h"
+#include "sim/service/model/cluster_view.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -21,7 +22,7 @@ inline namespace fuzz {
 inline constexpr Nanos kBeforeStart = -1;
 inline constexpr size_t kMostSteps = 256;
 
-using KeyValues = std::map<std::string, Value, std::less<>>;
+using model::KeyValues;
 using ChangedKeys = cmap::KeyTable::Changes;
 
 // Null if the key is missing.

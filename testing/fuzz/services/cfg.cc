@@ -2,114 +2,62 @@
 #include <arpa/inet.h>
 #include <corosync/cfg.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <cstring>
+#include <span>
+#include <vector>
 
 #include "sim/host/machine/virtual_host.h"
 #include "sim/injection/caller.h"
+#include "sim/service/model/node_links.h"
+#include "testing/fuzz/running_input.h"
 #include "testing/fuzz/services/connections.h"
-#include "testing/fuzz/services/cpg_groups.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
-bool UsesKnet() { return !TheKeys().Text("totem.transport").starts_with("udp"); }
-
-const ListedNode& LocalNode() { return *TheCluster().Find(TheCluster().local_id); }
-
 // As in libcfg, the count includes the addresses for which there is no space.
 cs_error_t GetAddresses(uint32_t id, std::span<corosync_cfg_node_address_t> out, int& count) {
-  const ListedNode* const node = TheCluster().Find(id == 0 ? TheCluster().local_id : id);
-  if (node == nullptr) return CS_ERR_NOT_EXIST;
-  count = static_cast<int>(node->links.size());
-  for (const auto& [number, link] : node->links) {
-    if (out.empty()) break;
-    corosync_cfg_node_address_t& one = out.front();
-    one = {};
-    out = out.subspan(1);
-    sockaddr_in four = {};
-    sockaddr_in6 six = {};
-    if (inet_pton(AF_INET, link.address.c_str(), &four.sin_addr) == 1) {
-      four.sin_family = AF_INET;
-      one.address_length = sizeof four;
-      std::memcpy(one.address, &four, sizeof four);
-    } else {
-      inet_pton(AF_INET6, link.address.c_str(), &six.sin6_addr);
-      six.sin6_family = AF_INET6;
-      one.address_length = sizeof six;
-      std::memcpy(one.address, &six, sizeof six);
-    }
+  const auto addresses = AddressesOfNode(TheDaemon().membership(), id);
+  if (!addresses) return CS_ERR_NOT_EXIST;
+  count = static_cast<int>(addresses->size());
+  for (size_t i = 0; i < std::min(addresses->size(), out.size()); ++i) {
+    const model::LinkAddress& address = (*addresses)[i];
+    const auto store = [&](auto socket, auto family, auto field) {
+      socket.*family = static_cast<sa_family_t>(address.family);
+      std::memcpy(&(socket.*field), address.bytes.data(), sizeof(socket.*field));
+      out[i] = {};
+      out[i].address_length = sizeof socket;
+      std::memcpy(out[i].address, &socket, sizeof socket);
+    };
+    address.family == AF_INET
+        ? store(sockaddr_in(), &sockaddr_in::sin_family, &sockaddr_in::sin_addr)
+        : store(sockaddr_in6(), &sockaddr_in6::sin6_family, &sockaddr_in6::sin6_addr);
   }
   return CS_OK;
 }
 
-void DescribeKnetLinks(const ListedNode& node, corosync_cfg_node_status_v1& status) {
-  // The MTU of a link to another node is Ethernet's MTU minus knet's headers. A node reaches itself
-  // only through a loopback, which is link 0.
-  const bool is_plain =
-      TheKeys().Text("totem.crypto_hash").empty() || TheKeys().Text("totem.crypto_hash") == "none";
-  const bool is_local = node.id == TheCluster().local_id;
-  const unsigned mtu = is_local ? 65535 : is_plain ? 1446 : 1397;
-  for (const auto& [number, own] : LocalNode().links) {
-    if (!node.links.contains(number) || (is_local && number > 0)) continue;
-    corosync_knet_link_status_v1& link = status.link_status[number];
-    link.enabled = 1;
-    link.connected = status.reachable;
-    link.mtu = mtu;
-    own.address.copy(link.src_ipaddr, CFG_MAX_HOST_LEN - 1);
-    node.links.at(number).address.copy(link.dst_ipaddr, CFG_MAX_HOST_LEN - 1);
-  }
-}
-
-// corosync gives the other node's address as the source.
-void DescribeUdpLink(const ListedNode& node, corosync_knet_link_status_v1& link) {
-  link.enabled = 1;
-  link.connected = TheCluster().IsMember(node.id) ? 1 : 0;
-  link.mtu = 1410;
-  node.links.begin()->second.address.copy(link.src_ipaddr, CFG_MAX_HOST_LEN - 1);
-}
-
-cs_error_t GetNodeStatus(std::string_view function, uint64_t handle, uint32_t id,
-                         corosync_cfg_node_status_version_t version, void* out) {
+cs_error_t AskForNodeStatus(std::string_view function, uint64_t handle, uint32_t id,
+                            corosync_cfg_node_status_version_t version, void* out) {
   if (out == nullptr || version != CFG_NODE_STATUS_V1) return CS_ERR_INVALID_PARAM;
   return SendRequest(function, handle, [=](ServiceConnection& /*connection*/) {
-    const ListedNode* const node = TheCluster().Find(id);
-    if (node == nullptr && UsesKnet()) return CS_ERR_FAILED_OPERATION;
-    auto& status = *static_cast<corosync_cfg_node_status_v1*>(out);
-    status = {};
-    status.version = version;
-    status.nodeid = id;
-    if (node == nullptr) return CS_OK;
-    status.reachable = TheCluster().IsMember(id) ? 1 : 0;
-    UsesKnet() ? DescribeKnetLinks(*node, status) : DescribeUdpLink(*node, status.link_status[0]);
-    return CS_OK;
+    return GetNodeStatus(TheDaemon().membership(), id,
+                         *static_cast<corosync_cfg_node_status_v1*>(out));
   });
 }
 
-// With knet there is a character for each node: n for this one, 3 if it is connected, 1 if it is
-// not, and d if it does not have the link.
-std::string StatusOfLink(int number) {
-  if (!UsesKnet()) return "OK";
-  std::string status;
-  for (const ListedNode& node : TheCluster().nodes) {
-    status += node.id == TheCluster().local_id ? 'n'
-              : !node.links.contains(number)   ? 'd'
-              : TheCluster().IsMember(node.id) ? '3'
-                                               : '1';
-  }
-  return status;
-}
-
 cs_error_t GetRingStatus(char**& names, char**& states, unsigned& count) {
+  const std::vector<model::RingStatus> rings = StatusOfRings(TheDaemon().membership());
   // Allocate as the client, because the program owns these blocks and must free them.
   SetClient(Caller::kClient);
-  names = static_cast<char**>(std::calloc(LocalNode().links.size(), sizeof(char*)));
-  states = static_cast<char**>(std::calloc(LocalNode().links.size(), sizeof(char*)));
+  names = static_cast<char**>(std::calloc(rings.size(), sizeof(char*)));
+  states = static_cast<char**>(std::calloc(rings.size(), sizeof(char*)));
   count = 0;
-  for (const auto& [number, link] : LocalNode().links) {
-    names[count] = strdup((std::to_string(number) + " " + link.address).c_str());
-    states[count++] = strdup(StatusOfLink(number).c_str());
+  for (const model::RingStatus& ring : rings) {
+    names[count] = strdup(ring.name.c_str());
+    states[count++] = strdup(ring.status.c_str());
   }
   SetClient(Caller::kHarness);
   return CS_OK;
@@ -120,22 +68,23 @@ cs_error_t OpenCfg(std::string_view function, uint64_t* handle, corosync_cfg_cal
                         {CMAPSIM_NAMED(given, corosync_cfg_shutdown_callback)});
 }
 
-// The corosync of that node exits.
-cs_error_t KillNode(uint32_t id) {
-  if (!TheCluster().IsMember(id)) return CS_ERR_NOT_EXIST;
-  if (id == TheCluster().local_id) {
-    ShutDownService(/*is_fault=*/false);
-    return CS_OK;
-  }
-  // The other nodes notice that when the token is lost.
-  const Nanos token_ns = TheKeys().Number("runtime.config.totem.token") * kMillisecond;
-  SetServiceTimer(g_host->Now() + token_ns, [id] {
-    UpdateMembership();
-    if (!TheCluster().IsMember(id)) return;
-    EndProcessesOfNode(id);
-    ChangeMembers({id}, {});
-  });
+cs_error_t TryShutdown(ServiceConnection& of, corosync_cfg_shutdown_flags_t flags) {
+  of.deferred_reply.reset();
+  if (const auto result = TheDaemon().shutdown().Request(of.id, flags)) return *result;
+  g_host->waits().Until(
+      kForever, [&] { return !of.IsAlive() || of.deferred_reply; }, "corosync_cfg_try_shutdown");
+  return of.deferred_reply.value_or(CS_ERR_LIBRARY);
+}
+
+// libcfg ignores corosync's error for a reply that nobody has asked for.
+cs_error_t ReplyToShutdown(const ServiceConnection& of, corosync_cfg_shutdown_reply_flags_t reply) {
+  TheDaemon().shutdown().Reply(of.id, reply != COROSYNC_CFG_SHUTDOWN_FLAG_NO);
   return CS_OK;
+}
+
+cs_error_t ReloadConfiguration() {
+  g_host->CarryOut(RunningInput::Current()->AddLaterStep(Op::kReload));
+  return static_cast<cs_error_t>(TheDaemon().membership().keys().Number("config.reload_status"));
 }
 
 }  // namespace
@@ -152,14 +101,25 @@ Functions CfgFunctions() {
                     (auto handle, auto id, auto most, auto count, auto out),
                     GetAddresses(id, {out, most}, *count)),
       CMAPSIM_SERVED(corosync_cfg_node_status_get, (auto... arguments),
-                     GetNodeStatus(function, arguments...)),
+                     AskForNodeStatus(function, arguments...)),
       CMAPSIM_ASKED(corosync_cfg_ring_status_get,
                     (auto handle, auto names, auto states, auto count),
                     GetRingStatus(*names, *states, *count)),
-      CMAPSIM_SERVED(corosync_cfg_kill_node, (auto handle, auto id, auto reason),
-                     std::strlen(reason) >= CS_MAX_NAME_LENGTH
-                         ? CS_ERR_NAME_TOO_LONG
-                         : SendRequest(function, handle, [=](auto&) { return KillNode(id); })),
+      CMAPSIM_SERVED(
+          corosync_cfg_kill_node, (auto handle, auto id, auto reason),
+          std::strlen(reason) >= CS_MAX_NAME_LENGTH
+              ? CS_ERR_NAME_TOO_LONG
+              : SendRequest(function, handle, [=](auto&) { return TheDaemon().KillNode(id); })),
+      CMAPSIM_ASKED(corosync_cfg_reload_config, (auto handle), ReloadConfiguration()),
+      CMAPSIM_ASKED(corosync_cfg_reopen_log_files, (auto handle), CS_OK),
+      CMAPSIM_ASKED(corosync_cfg_trackstart, (auto handle, auto),
+                    (TheDaemon().shutdown().Track(connection.id), CS_OK)),
+      CMAPSIM_ASKED(corosync_cfg_trackstop, (auto handle),
+                    (TheDaemon().shutdown().Disconnect(connection.id), CS_OK)),
+      CMAPSIM_ASKED(corosync_cfg_try_shutdown, (auto handle, auto flags),
+                    TryShutdown(connection, flags)),
+      CMAPSIM_ASKED(corosync_cfg_replyto_shutdown, (auto handle, auto reply),
+                    ReplyToShutdown(connection, reply)),
   };
 }
 

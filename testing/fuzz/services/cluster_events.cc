@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "sim/core/text.h"
 #include "sim/core/value.h"
@@ -11,15 +13,18 @@
 #include "sim/host/tasks/signals.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/services/connections.h"
-#include "testing/fuzz/services/cpg_groups.h"
-#include "testing/fuzz/services/membership.h"
-#include "testing/fuzz/services/shutdown.h"
+#include "testing/fuzz/services/environment.h"
+#include "testing/fuzz/services/event_callbacks.h"
 #include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
+using model::Group;
+using model::NodeIds;
+
+std::map<std::string, std::vector<std::string>, std::less<>> g_sent;  // by group
 constinit bool g_has_foreign_message = false;
 constinit unsigned g_recorded_events = 0;
 
@@ -33,14 +38,18 @@ void RecordEvent(const std::string& text) {
                                          : "more peer events followed, which are not listed"));
 }
 
+void ChangeMembers(const NodeIds& leaving, const NodeIds& joining) {
+  TheDaemon().membership().ChangeMembers(leaving, joining);
+}
+
 // Nodes -------------------------------------------------------------------------------------------
 
 enum class NodeState : uint8_t { kMember, kAbsent, kAny };
 
 NodeIds OtherNodes(NodeState state) {
-  const ClusterView& cluster = TheCluster();
+  const model::ClusterView& cluster = TheCluster();
   NodeIds ids;
-  for (const ListedNode& node : cluster.nodes) {
+  for (const model::ListedNode& node : cluster.nodes) {
     const NodeState its = cluster.IsMember(node.id) ? NodeState::kMember : NodeState::kAbsent;
     if (node.id != cluster.local_id && (state == NodeState::kAny || state == its))
       ids.push_back(node.id);
@@ -67,7 +76,7 @@ void ChangeOneNode(const ClusterAction& action) {
   const NodeIds node =
       OneNodeOf(OtherNodes(returns ? NodeState::kAbsent : NodeState::kMember), action.node);
   if (node.empty()) return;
-  if (fails || action.choice % 2 != 0) EndProcessesOfNode(node[0]);
+  if (fails || action.choice % 2 != 0) TheGroups().EndProcessesOfNode(node[0]);
   ChangeMembers(returns ? NodeIds() : node, fails ? NodeIds() : node);
 }
 
@@ -75,7 +84,7 @@ void ChangeOneNode(const ClusterAction& action) {
 
 // Before the program joins any group, an action can select one of the first two that it will join.
 Group& GroupOfAction(const ClusterAction& action) {
-  std::deque<Group>& groups = TheGroups();
+  std::deque<Group>& groups = TheGroups().all();
   const auto named = static_cast<size_t>(
       std::ranges::count_if(groups, [](const Group& each) { return each.name.has_value(); }));
   const size_t index = named > 0 ? action.group % named : action.group % 4 / 3;
@@ -102,28 +111,24 @@ std::optional<cpg_address> FindOrAddPeer(const ClusterAction& action, Group& gro
   const uint32_t pid =
       choice == 13 ? kClientPid : (is_further ? 1000 * choice : 2000) + node[0] % 1000;
   const bool is_member = TheCluster().IsMember(node[0]);
-  Processes& list = is_member ? group.peers : group.unreachable;
+  const model::Processes& list = is_member ? group.peers : group.unreachable;
   const auto known = std::ranges::find_if(list, [&](const cpg_address& each) {
     return each.nodeid == node[0] && (!is_further || each.pid == pid);
   });
   const bool is_new = known == list.end();
   const cpg_address peer = is_new ? cpg_address{node[0], pid, CPG_REASON_JOIN} : *known;
   if (is_new) {
-    if (group.peers.size() + group.unreachable.size() + 1 == CPG_MEMBERS_MAX) return std::nullopt;
-    list.push_back(peer);
+    if (!TheGroups().AddPeer(group, peer.nodeid, peer.pid)) return std::nullopt;
     RecordEvent(DescribePeer(peer) + " joined " + DescribeGroup(group));
-    if (is_member) AnnounceGroupChange(group, {}, {peer});
   }
   if (!is_member) ChangeMembers({}, node);
   return peer;
 }
 
 void RemovePeer(Group& group, size_t index, cpg_reason_t reason) {
-  cpg_address peer = group.peers[index];
-  peer.reason = reason;
-  group.peers.erase(group.peers.begin() + static_cast<ptrdiff_t>(index));
+  const cpg_address peer = group.peers[index];
   RecordEvent(DescribePeer(peer) + " left " + DescribeGroup(group));
-  AnnounceGroupChange(group, {peer}, {});
+  TheGroups().RemovePeer(group, peer.nodeid, peer.pid, reason);
 }
 
 void NoteExactCopy() {
@@ -149,15 +154,16 @@ void SendMessageOfPeer(const ClusterAction& action) {
     return MessageSender{node, pid, TheCluster().Find(node)->name};
   };
   const std::optional<PeerMessage> message =
-      ComposeMessage(action, group.sent, sender(TheCluster().local_id, kClientPid),
-                     sender(peer->nodeid, peer->pid));
+      ComposeMessage(action, g_sent[std::string(model::TextOf(*group.name))],
+                     sender(TheCluster().local_id, kClientPid), sender(peer->nodeid, peer->pid));
   if (!message) return;
   const std::string_view bytes = message->bytes;
   RecordEvent(DescribePeer(*peer) + " sent " + (message->is_exact_copy ? "a copy of " : "") +
               Count(bytes.size(), "byte") + " to " + DescribeGroup(group) + ": " +
               FormatValue(ValueType::kBinary, bytes.substr(0, kShownBytes)));
-  DeliverToGroup(group, *peer, message->bytes,
-                 message->is_exact_copy ? &NoteExactCopy : &NoteForeignMessage);
+  g_on_message_of_peer = message->is_exact_copy ? &NoteExactCopy : &NoteForeignMessage;
+  TheGroups().DeliverFromPeer(group, peer->nodeid, peer->pid, message->bytes);
+  g_on_message_of_peer = nullptr;
 }
 
 // Faults ------------------------------------------------------------------------------------------
@@ -170,8 +176,9 @@ void RefuseNextRequests(const ClusterAction& action) {
 
 void RequestShutdownAsClient(const ClusterAction& action) {
   RunningInput& input = *RunningInput::Current();
-  if (!input.MayInjectClusterFault() || !RequestShutdown(/*is_regardless=*/action.choice % 2 != 0))
-    return;
+  const auto flags = action.choice % 2 != 0 ? COROSYNC_CFG_SHUTDOWN_FLAG_REGARDLESS
+                                            : COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST;
+  if (!input.MayInjectClusterFault() || !TheDaemon().shutdown().RequestAsOtherClient(flags)) return;
   input.NoteInjection();
   RecordEvent("another client asked corosync to shut down");
 }
@@ -179,7 +186,7 @@ void RequestShutdownAsClient(const ClusterAction& action) {
 void CarryOutClusterAction(const ClusterAction& action) {
   if (action.verb == ClusterVerb::kRefusals) return RefuseNextRequests(action);
   if (!g_host->service().alive()) return;
-  UpdateMembership();
+  TheDaemon().membership().Update();
   switch (action.verb) {
     case ClusterVerb::kNodeFails:
     case ClusterVerb::kNodeReturns:
@@ -225,18 +232,16 @@ void ResetServices() {
   g_has_foreign_message = false;
   g_recorded_events = 0;
   ResetConnections();
-  ResetGroups();
-  ResetShutdown();
-  ResetMembership({.has_clients = [] { return !ServiceConnections().empty(); },
-                   .on_death =
-                       [] {
-                         EndConnections();
-                         CancelShutdown();
-                       },
-                   .on_ring_of_cpg = &SynchroniseGroups,
-                   .on_ring_of_quorum = &AnnounceNodelists,
-                   .on_quorum = &AnnounceQuorum,
-                   .on_expected_votes = &AnnounceExpectedVotes});
+  ResetDaemon({&EnvironmentOfFuzzer(), &EndConnections, &DisconnectClosedConnections});
+  g_sent.clear();
+}
+
+void RememberMessageOfProgram(const cpg_name& group, std::string message) {
+  constexpr size_t kMostRemembered = 16;
+  if (RunningInput::Current()->extras().cluster_actions.empty()) return;
+  std::vector<std::string>& sent = g_sent[std::string(model::TextOf(group))];
+  if (sent.size() == kMostRemembered) sent.erase(sent.begin());
+  sent.push_back(std::move(message));
 }
 
 void BeginClusterActions(std::span<const ClusterAction> actions) {
@@ -248,7 +253,7 @@ Nanos RepeatClusterActions(std::span<const ClusterAction> actions) {
   if (actions.empty()) return 0;
   SetServiceTimer(g_host->Now(), [] {
     CarryOutClusterAction({.verb = ClusterVerb::kMerge});
-    for (Group& group : TheGroups()) {
+    for (Group& group : TheGroups().all()) {
       while (!group.peers.empty()) RemovePeer(group, 0, CPG_REASON_LEAVE);
     }
   });

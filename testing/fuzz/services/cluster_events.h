@@ -1,7 +1,10 @@
 // Carries out the cluster actions of an input (inputs/cluster_actions.h), each at its time.
 #pragma once
 
+#include <corosync/cpg.h>
+
 #include <span>
+#include <string>
 
 #include "sim/core/time.h"
 #include "testing/fuzz/inputs/cluster_actions.h"
@@ -15,6 +18,8 @@ void ResetServices();
 void BeginClusterActions(std::span<const ClusterAction> actions);
 // Undoes their effect now, and repeats them from a second later on. Returns how long that takes.
 Nanos RepeatClusterActions(std::span<const ClusterAction> actions);
+// Keeps the latest messages of each group, for peers to copy.
+void RememberMessageOfProgram(const cpg_name& group, std::string message);
 // Whether the program has received a message in this run that it has not sent itself in that form.
 [[nodiscard]] bool HasReceivedForeignMessage();
 

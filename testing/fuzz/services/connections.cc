@@ -1,5 +1,6 @@
 #include "testing/fuzz/services/connections.h"
 
+#include <alloca.h>
 #include <dlfcn.h>
 
 #include <algorithm>
@@ -16,16 +17,19 @@ namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
+constexpr size_t kDispatchBuffer = 1 << 20;
 constexpr uint64_t kFirstHandle = uint64_t{0x6b8b4567} << 32;
 
 std::deque<ServiceConnection> g_connections;
+std::vector<model::ConnectionId> g_closed;
 constinit unsigned g_passing_requests = 0;
 constinit unsigned g_refused_requests = 0;
 constinit Nanos g_refusals_end_ns = kForever;
 constinit UsedServices g_imported;
 
-std::string_view ServiceOf(std::string_view function) {
-  return function.substr(0, function.find('_'));
+std::optional<model::Service> ServiceOf(std::string_view function) {
+  if (function.starts_with("corosync_cfg_")) return model::Service::kCfg;
+  return model::ServiceNamed(function.substr(0, function.find('_')));
 }
 
 // Runs `body` as one call of the virtual host, so that a program that spins on these services is
@@ -35,6 +39,7 @@ cs_error_t ServeAsHostCall(std::string_view function, const auto& body) {
     RefuseWithStackTrace("the program called " + std::string(function) +
                          " outside `main` and `run`; call it only inside those functions");
   const HostCall call(LibcCall::getsockname);
+  DisconnectClosedConnections();
   const cs_error_t result = body();
   call.host.lines().Line(function)->Word(CsErrorName(result)).End();
   call.Leave(0);
@@ -78,25 +83,25 @@ bool IsRefused(std::string_view function) {
   return true;
 }
 
-// While a new ring waits for the quorum device, corosync serves only votequorum (ipc_glue.c).
 bool IsHeldForDevice(const ServiceConnection& connection) {
-  return connection.IsAlive() && TheVotes().is_synchronising() &&
-         connection.service != "votequorum";
+  return connection.IsAlive() && TheDaemon().AwaitsDevice() &&
+         connection.service != model::Service::kVotequorum;
 }
 
 // Returns false if the request is refused instead: libcpg does not wait to send a message.
 bool AwaitEndOfRing(std::string_view function, const ServiceConnection& connection) {
   RunningInput& input = *RunningInput::Current();
+  const model::Membership& membership = TheDaemon().membership();
   while (connection.IsAlive()) {
-    if (TimeUntilSynchronised() > 0) {
-      g_host->waits().Sleep(g_host->Now() + TimeUntilSynchronised(), function.data());
+    if (const Nanos wait_ns = membership.TimeUntilSynchronised(); wait_ns > 0) {
+      g_host->waits().Sleep(g_host->Now() + wait_ns, function.data());
       continue;
     }
     if (!IsHeldForDevice(connection)) break;
     input.RecordFactOutsidePlan(
         "corosync did not answer " + std::string(function) +
         " while a membership change was waiting for the quorum device to poll");
-    input.ExtendPlan(TheDevice().usual_end_of_wait_ns());
+    input.ExtendPlan(membership.device().usual_end_of_wait_ns());
     if (function == "cpg_mcast_joined") return false;
     g_host->waits().Until(
         kForever, [&] { return !IsHeldForDevice(connection); }, function.data());
@@ -112,6 +117,8 @@ void CloseIfUnused(ServiceConnection& connection) {
 // The libraries take an unknown mode for CS_DISPATCH_BLOCKING.
 cs_error_t RunCallbacks(std::string_view function, ServiceConnection& connection,
                         cs_dispatch_flags_t mode) {
+  // The libraries have a buffer for one event on the stack.
+  *static_cast<volatile char*>(alloca(kDispatchBuffer)) = 0;
   const auto is_ready = [&] { return !connection.IsAlive() || connection.socket->HasEvent(); };
   do {
     if (mode != CS_DISPATCH_ALL && mode != CS_DISPATCH_ONE_NONBLOCKING)
@@ -141,11 +148,10 @@ constexpr auto kRefusals = []<size_t... kIndex>(std::index_sequence<kIndex...>) 
 
 // A module may have loaded the library for itself alone, so the library is asked by its own handle.
 bool IsOfServedLibrary(std::string_view function) {
-  const std::string service(function.starts_with("corosync_cfg_") ? "cfg" : ServiceOf(function));
-  if (service != "cfg" && service != "cpg" && service != "quorum" && service != "votequorum")
-    return false;
+  const std::optional<model::Service> service = ServiceOf(function);
+  if (!service) return false;
   return std::ranges::any_of(LoadedFile::All(), [&](const LoadedFile& file) {
-    return file.IsNamed("lib" + service + ".so") &&
+    return file.IsNamed("lib" + std::string(NameOf(*service)) + ".so") &&
            dlsym(dlopen(file.path(), RTLD_LAZY | RTLD_NOLOAD), function.data()) != nullptr;
   });
 }
@@ -164,12 +170,17 @@ bool NamesKeyOfVotequorum(const LoadedFile& file) {
 
 std::deque<ServiceConnection>& ServiceConnections() { return g_connections; }
 
-void ServiceConnection::Send(EventSocket::Event event, Nanos delay_ns) const {
-  if (IsAlive()) socket->Send(std::move(event), TimeUntilSynchronised() + delay_ns);
+ServiceConnection& ConnectionWithId(model::ConnectionId id) {
+  return g_connections[static_cast<size_t>(id)];
+}
+
+void DisconnectClosedConnections() {
+  for (const model::ConnectionId id : std::exchange(g_closed, {})) TheDaemon().Disconnect(id);
 }
 
 void ResetConnections() {
   g_connections.clear();
+  g_closed.clear();
   g_passing_requests = g_refused_requests = 0;
 }
 
@@ -185,28 +196,36 @@ void RefuseRequests(unsigned passing, unsigned count) {
   g_refusals_end_ns = kForever;
 }
 
-cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
-                          NamedCallbacks callbacks, const void* context) {
+cs_error_t OpenConnection(std::string_view function, uint64_t* handle, const Callbacks& callbacks,
+                          NamedCallbacks named, const void* context) {
   return ServeAsHostCall(function, [&] {
     if (!g_host->service().alive()) return CS_ERR_LIBRARY;
     FollowMembership();
-    if (g_connections.empty()) {
-      RunningInput::Current()->RecordFactOutsidePlan(
-          "the program used cfg, CPG or quorum, which `cmapsim run` provides only with --corosync");
+    const model::Service service = *ServiceOf(function);
+    const model::ConnectionId id = std::ssize(g_connections);
+    if (!TheDaemon().Connect(id, service)) {
+      RunningInput::Current()->RecordFactOutsidePlan(std::string(kWhyNoVotequorum));
+      return CS_ERR_LIBRARY;
     }
     ServiceConnection& connection = g_connections.emplace_back();
-    connection.fd = g_host->descriptors().Open(std::make_unique<EventSocket>(connection.socket),
-                                               O_NONBLOCK | O_CLOEXEC);
+    auto socket =
+        std::make_unique<EventSocket>(connection.socket, [id] { g_closed.push_back(id); });
+    connection.fd = g_host->descriptors().Open(std::move(socket), O_NONBLOCK | O_CLOEXEC);
     if (connection.fd < 0) {
+      TheDaemon().Disconnect(id);
+      std::erase(g_closed, id);
       g_connections.pop_back();
       return CS_ERR_LIBRARY;
     }
-    connection.service = ServiceOf(function);
+    connection.service = service;
+    connection.id = id;
     *handle = connection.handle = kFirstHandle + g_connections.size() - 1;
     HandlesOfInput().Open({*LibraryOf(function), connection.handle},
                           {function, g_caller_of_service});
-    for (const auto& [field, callback] : callbacks) RecordCallbackRegistered(field, callback);
-    connection.state = std::move(state);
+    for (const auto& [field, callback] : named) RecordCallbackRegistered(field, callback);
+    connection.callbacks = callbacks;
+    if (std::holds_alternative<quorum_model_v1_data_t>(callbacks))
+      TheDaemon().quorum().UseModelV1(id);
     connection.context = context;
     AddLeakCheckRoot(context);
     return CS_OK;
@@ -226,7 +245,7 @@ cs_error_t AnswerWithoutService(std::string_view function, uint64_t handle, cons
 }
 
 cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatch_flags_t mode) {
-  const bool checks_mode = ServiceOf(function).ends_with("quorum");
+  const bool checks_mode = function.ends_with("quorum_dispatch");
   if (checks_mode && (mode < CS_DISPATCH_ONE || mode > CS_DISPATCH_ONE_NONBLOCKING))
     return CS_ERR_INVALID_PARAM;
   return WithConnection(function, handle, [&](ServiceConnection& connection) {
@@ -242,11 +261,10 @@ cs_error_t DispatchEvents(std::string_view function, uint64_t handle, cs_dispatc
 // sends no more events.
 cs_error_t CloseConnection(std::string_view function, uint64_t handle) {
   return WithConnection(function, handle, [function](ServiceConnection& connection) {
-    const bool is_request = connection.service == "cpg";
+    const bool is_request = connection.service == model::Service::kCpg;
     const cs_error_t result = is_request && !connection.IsAlive() ? CS_ERR_LIBRARY : CS_OK;
     connection.is_finalized = true;
-    if (connection.on_finalize != nullptr && connection.IsAlive())
-      connection.on_finalize(connection);
+    TheDaemon().Disconnect(connection.id);
     HandlesOfInput().Close({*LibraryOf(function), connection.handle}, {function},
                            /*has_succeeded=*/true);
     CloseIfUnused(connection);
@@ -287,8 +305,7 @@ extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, soc
 void ServeOtherServices(const LoadedFile& file) {
   Functions served = NameFunctions();
   served["getsockopt"] = Address(&__wrap_getsockopt);
-  for (Functions more : {CfgFunctions(), ShutdownFunctions(), CpgFunctions(), QuorumFunctions()})
-    served.merge(more);
+  for (Functions more : {CfgFunctions(), CpgFunctions(), QuorumFunctions()}) served.merge(more);
   for (const std::string_view name : file.Imports()) {
     if (!IsOfServedLibrary(name)) continue;
     (name.starts_with("cpg_")            ? g_imported.cpg

@@ -1,43 +1,53 @@
-// What cfg, CPG, quorum and votequorum share in a fuzzer of cmapsim-cc. They answer from the
-// model of membership.h, in place of their libraries' functions.
+// What cfg, CPG, quorum and votequorum share in a fuzzer of cmapsim-cc. They take the place of
+// their libraries' functions, and answer from the model (local_daemon.h).
 //
 //   CMAPSIM_ASKED(cpg_local_get, (auto handle, auto id), StoreAnswer(id, TheCluster().local_id))
 #pragma once
 
+#include <corosync/cfg.h>
 #include <corosync/corotypes.h>
+#include <corosync/cpg.h>
+#include <corosync/quorum.h>
+#include <corosync/votequorum.h>
 
-#include <any>
 #include <deque>
 #include <functional>
 #include <initializer_list>
 #include <list>
+#include <optional>
+#include <set>
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "sim/runtime/elf/loaded_file.h"
 #include "testing/fuzz/inputs/fuzz_target.h"
 #include "testing/fuzz/search/callbacks.h"
 #include "testing/fuzz/services/event_socket.h"
-#include "testing/fuzz/services/membership.h"
+#include "testing/fuzz/services/local_daemon.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 
+using Callbacks =
+    std::variant<corosync_cfg_callbacks_t, cpg_model_v1_data_t, quorum_model_v0_data_t,
+                 quorum_model_v1_data_t, votequorum_callbacks_t>;
+
 struct ServiceConnection {
-  // Queues a call of a callback.
-  void Send(EventSocket::Event event, Nanos delay_ns = 0) const;
   // False once the service has died, or the descriptor is closed.
   [[nodiscard]] bool IsAlive() const { return socket != nullptr && !socket->ended(); }
 
-  std::string_view service;
+  model::Service service = {};
+  model::ConnectionId id = 0;  // its index in ServiceConnections
   uint64_t handle = 0;
-  std::any state;  // of that service
+  Callbacks callbacks;
   const void* context = nullptr;
-  bool is_tracking = false;
-  void (*on_finalize)(ServiceConnection&) = nullptr;  // unless the service has died
-  int fd = -1;                                        // -1 once cmapsim has closed it
+  std::optional<cpg_name> group;  // that it has joined last
+  std::set<cpg_iteration_handle_t> iterations;
+  std::optional<cs_error_t> deferred_reply;  // to corosync_cfg_try_shutdown
+  int fd = -1;                               // -1 once cmapsim has closed it
   EventSocket* socket = nullptr;
   bool is_finalized = false;
   // How many dispatches are running. They keep the descriptor open after a finalize.
@@ -56,22 +66,14 @@ cs_error_t StoreAnswer(T* out, std::type_identity_t<T> value) {
   return CS_OK;
 }
 
-// Calls a callback of the program, unless it is null.
-template <typename Callback, typename... Arguments>
-void CallBack(Callback* callback, Arguments... arguments) {
-  if (callback == nullptr) return;
-  RecordCallbackReached(Address(callback));
-  callback(arguments...);
-}
-
 // A callback, with the name of its field in corosync's header.
 using NamedCallbacks = std::initializer_list<std::pair<std::string_view, const void*>>;
 #define CMAPSIM_NAMED(callbacks, field) \
   { #field, Address((callbacks).field) }
 
 // Each `function` is the name of a library's function, and begins with that of its service.
-cs_error_t OpenConnection(std::string_view function, uint64_t* handle, std::any state,
-                          NamedCallbacks callbacks, const void* context = nullptr);
+cs_error_t OpenConnection(std::string_view function, uint64_t* handle, const Callbacks& callbacks,
+                          NamedCallbacks named, const void* context = nullptr);
 // A request. It fails if the service has died since the connection was made.
 cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer);
 // A call that the library answers itself, and so also after the death of the service.
@@ -85,17 +87,15 @@ cs_error_t SetContext(std::string_view function, uint64_t handle, const void* co
 
 // The connections of this input, including the closed ones.
 [[nodiscard]] std::deque<ServiceConnection>& ServiceConnections();
+[[nodiscard]] ServiceConnection& ConnectionWithId(model::ConnectionId id);
+// Tells the model of the connections whose descriptors the program has closed by itself.
+void DisconnectClosedConnections();
 void ResetConnections();
 // The service has died.
 void EndConnections();
 // Of the next requests that corosync refuses while it synchronises or is overloaded, `passing` are
 // served, and then `count` get CS_ERR_TRY_AGAIN, for at most 30 s.
 void RefuseRequests(unsigned passing, unsigned count);
-
-// For quorum and votequorum: see MembershipObserver.
-void AnnounceNodelists(const RingChange& change);
-void AnnounceQuorum();
-void AnnounceExpectedVotes();
 
 // The return address of the latest call of these services.
 inline constinit const void* g_caller_of_service = nullptr;
@@ -129,7 +129,6 @@ inline constinit const void* g_caller_of_service = nullptr;
                      SetContext(function, handle, context))
 
 [[nodiscard]] Functions CfgFunctions();
-[[nodiscard]] Functions ShutdownFunctions();  // the rest of cfg
 [[nodiscard]] Functions CpgFunctions();
 [[nodiscard]] Functions QuorumFunctions();  // of votequorum too
 [[nodiscard]] Functions NameFunctions();

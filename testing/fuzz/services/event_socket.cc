@@ -8,8 +8,10 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-EventSocket::EventSocket(EventSocket*& owner)
-    : ServiceSocket(g_host->service(), Kind::kOfOtherService), owner_(owner) {
+EventSocket::EventSocket(EventSocket*& owner, std::function<void()> on_close)
+    : ServiceSocket(g_host->service(), Kind::kOfOtherService),
+      owner_(owner),
+      on_close_(std::move(on_close)) {
   owner_ = this;
   connected_ = true;
 }

@@ -17,7 +17,7 @@ class EventSocket final : public ServiceSocket {
   using Event = std::function<void()>;  // calls a callback of the program
 
   // `owner` points to this socket until it is closed.
-  explicit EventSocket(EventSocket*& owner);
+  EventSocket(EventSocket*& owner, std::function<void()> on_close);
   ~EventSocket() override;
 
   // Events arrive in their order, each after its delay. Virtual time stands still while a program
@@ -33,7 +33,10 @@ class EventSocket final : public ServiceSocket {
   ssize_t Read(char* out, size_t size, bool peek) override;
   ssize_t Write(std::string_view bytes) override;
   int BytesToRead() override;
-  void OnClose() override { owner_ = nullptr; }
+  void OnClose() override {
+    owner_ = nullptr;
+    on_close_();
+  }
 
  private:
   struct Sent {
@@ -44,6 +47,7 @@ class EventSocket final : public ServiceSocket {
   void MarkDueEventsArrived();
 
   EventSocket*& owner_;
+  std::function<void()> on_close_;
   std::deque<Sent> events_;
   size_t arrived_ = 0;  // how many of `events_` have arrived
   size_t bytes_ = 0;    // unread bytes; fewer than `arrived_` if the program has read some

@@ -19,12 +19,12 @@ namespace {
 // A reload does not rename the machine, so the first keys decide.
 std::string HostName() {
   const cmap::KeyTable& first = RunningInput::Current()->first_keys();
-  const KeyReader keys([&first](std::string_view key) { return first.Find(key); });
+  const model::KeyReader keys([&first](std::string_view key) { return first.Find(key); });
   const std::string of_node =
       "nodelist.node." + std::to_string(keys.Number("nodelist.local_node_pos")) + ".";
   std::string name = keys.Text(of_node + "name");
   if (const std::string host = keys.Text(of_node + "ring0_addr");
-      name.empty() && !IsNumericAddress(host))
+      name.empty() && !model::IsNumericAddress(host))
     name = host;
   if (name.empty()) name = "node" + std::to_string(keys.Number(of_node + "nodeid"));
   return name.substr(0, HOST_NAME_MAX);
@@ -56,7 +56,7 @@ const char* AddressOfHost(const char* host, const addrinfo& hints) {
   if (host == nullptr && (hints.ai_flags & AI_PASSIVE) != 0) return is_six ? "::" : "0.0.0.0";
   if (host != nullptr && (hints.ai_flags & AI_NUMERICHOST) != 0) return host;
   if (host == nullptr || host == std::string_view("localhost")) return is_six ? "::1" : "127.0.0.1";
-  for (const ListedNode& node : TheCluster().nodes) {
+  for (const model::ListedNode& node : TheCluster().nodes) {
     for (const auto& [number, link] : node.links) {
       if (host == node.name || host == link.host) return link.address.c_str();
     }
@@ -67,7 +67,7 @@ const char* AddressOfHost(const char* host, const addrinfo& hints) {
 }
 
 std::string_view HostOfAddress(std::string_view address) {
-  for (const ListedNode& node : TheCluster().nodes) {
+  for (const model::ListedNode& node : TheCluster().nodes) {
     for (const auto& [number, link] : node.links) {
       if (link.address == address) return link.host != address ? link.host : node.name;
     }

@@ -204,12 +204,13 @@ int cmapsim_is_real_corosync(void);
  *   cmapsim_peer_send(peer, "vote", 4);
  *   cmapsim_partition((const uint32_t[]){2, 0, 1, 3}, 4);
  *
- * These functions need `cmapsim run --corosync`. A function that changes the membership returns
- * when all nodes have their new membership, and the client's events are pending. */
+ * A function that changes the membership returns when all nodes have their new membership, and the
+ * client's events are pending. */
 
 /* Runs the test on one node of a cluster with the node ids 1 to `nodes`, or of the cluster in a
  * corosync.conf. If `local_node` is 0, it is the first node. Call one of these at the start of the
- * test, and before cmapsim_load_plan if the plan names nodes. The test body is then restarted. */
+ * test, and before cmapsim_load_plan if the plan names nodes. With real daemons, the test body is
+ * then restarted. */
 void cmapsim_use_cluster(uint32_t nodes, uint32_t local_node);
 void cmapsim_load_config(const char* path, uint32_t local_node);
 /* Splits the network, replacing any earlier partitions. A 0 separates the ids of one partition from

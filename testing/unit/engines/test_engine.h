@@ -55,6 +55,8 @@ class TestEngine {
   [[nodiscard]] virtual ErrorOr<bool> BeginPlan(const Plan& plan) = 0;
   // Answers as the service of a world does (sim/service/server/planned_service.h).
   [[nodiscard]] virtual std::string RequestStep(const Step& step) = 0;
+  // `question` is kAsksForMembers or the like (sim/service/server/endpoint.h).
+  [[nodiscard]] virtual std::string Ask(int64_t question, const Step& step) = 0;
   // The keys that the simulated service had when it was stopped or killed.
   [[nodiscard]] virtual std::vector<FirstKey> LastKeys() = 0;
   // Its occurrences count from now on. `at_once`: the service does not wait for a request.

@@ -86,6 +86,9 @@ class WorldEngine final : public TestEngine {
         .map([] { return true; });
   }
   std::string RequestStep(const Step& step) override { return preload::RequestStep(step); }
+  std::string Ask(int64_t question, const Step& step) override {
+    return RequestSteps({step}, question);
+  }
   std::vector<FirstKey> LastKeys() override { return preload::LastKeys(); }
   ErrorOr<void> AddFault(Fault fault, bool at_once) override {
     // The service adds the earlier occurrences to its own faults.

@@ -25,6 +25,7 @@
 #include "sim/service/cmap/configuration/configuration.h"
 #include "sim/service/cmap/rules.h"
 #include "sim/service/cmap/store.h"
+#include "sim/service/model/configured_keys.h"
 #include "testing/unit/engines/host_engine.h"
 #include "testing/unit/hosted/libcmap_calls.h"
 
@@ -72,7 +73,10 @@ static_assert(kFirstVirtualDescriptor == Descriptors::kFirst);
 class VirtualHostEngine final : public HostEngine {
  public:
   // Does once what each run would otherwise do after its fork.
-  VirtualHostEngine() { host_.service().BeginRun(plan_, keys_); }
+  VirtualHostEngine() {
+    host_.service().ServeOtherServices(&ExitForWorld);
+    host_.service().BeginRun(plan_, keys_);
+  }
 
   void Clear() override {
     trace_.Reset();
@@ -95,6 +99,11 @@ class VirtualHostEngine final : public HostEngine {
 
   ErrorOr<bool> BeginPlan(const Plan& plan) override;
   std::string RequestStep(const Step& step) override;
+  std::string Ask(int64_t question, const Step& step) override {
+    host_.time().RunDueEvents();
+    host_.time().Progress();
+    return host_.service().AnswerQuestion(question, step);
+  }
   std::vector<FirstKey> LastKeys() override;
   ErrorOr<void> AddFault(Fault fault, bool at_once) override;
   void WithholdFaultsIf(Injector::Filter withholds) override {
@@ -184,7 +193,7 @@ ErrorOr<bool> VirtualHostEngine::BeginPlan(const Plan& plan) {
     ExitForWorld("loading a plan after the start of the test");
   std::ranges::for_each(plan.faults, &RequireExactFault);
   plan_ = WithDefaults(plan);
-  keys_ = cmap::FirstKeysOf(plan_);
+  keys_ = model::FirstKeysWithCluster(plan_);
   host_.client_random() = Random(plan_.seed);
   host_.injector().BeginRun(plan_);
   host_.time().BeginRun(plan_);
@@ -222,11 +231,13 @@ std::string VirtualHostEngine::RequestStep(const Step& step) {
     host_.CarryOut(step);
     answer = "CS_OK";
   } else if (service.stopped()) {
+    // A postponed step would be lost if the service died, which the other nodes would survive.
+    if (service.OutlivesProcess(step)) ExitForWorld("a change of the cluster during a pause");
     host_.OtherStep(postponed_.emplace_back(step));
   } else {
     const std::string result = CsErrorName(static_cast<int64_t>(service.CarryOut(step)));
     trace_.BeginLine(Now(), '@').Int(step.id).Word(OpName(step.op)).Word(result).End();
-    if (answer.empty()) answer = result;
+    if (answer.empty() || service.OutlivesProcess(step)) answer = result;
   }
   return answer;
 }

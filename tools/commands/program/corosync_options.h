@@ -1,4 +1,4 @@
-// The real corosync as the service of a program: --corosync[=BUILD] and --config=FILE.
+// The service of a program: --corosync[=BUILD] and --config=FILE.
 #pragma once
 
 #include <optional>
@@ -20,6 +20,10 @@ struct RealCorosyncOptions {
 };
 
 void AddCorosyncOptions(CommandLine& line, RealCorosyncOptions& options);
+
+// Without --corosync, makes the file of --config the plan's cluster. The plans of findings then
+// have it, so Words omits the option.
+[[nodiscard]] ErrorOr<void> AddSimulatedCluster(const RealCorosyncOptions& options, Plan& plan);
 
 // Finds the build of corosync and reads its configuration, or fails. Returns nothing without
 // --corosync: the service is then the simulated one.

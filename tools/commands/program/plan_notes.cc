@@ -12,6 +12,7 @@
 #include "sim/plan/trace/line.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/service/cmap/store.h"
+#include "sim/service/model/configured_keys.h"
 #include "sim/world/corosync/build.h"
 
 namespace cmapsim {
@@ -30,7 +31,7 @@ Notes NotesOnIneffectiveDeletions(const Plan& plan, const PlanUse& use) {
         NoteOfNoEffect(name + " in `removed_keys`", "a newly started corosync has no such key"));
   if (std::ranges::none_of(plan.steps, deletes)) return notes;
   std::set<std::string> keys;
-  cmap::FirstKeysOf(plan).ForEach(
+  model::FirstKeysWithCluster(plan).ForEach(
       [&keys](std::string_view key, const auto&) { keys.emplace(key); });
   for (const Step* const step : StepsById(plan)) {
     if (step->key) keys.insert(*step->key);

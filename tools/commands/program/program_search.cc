@@ -192,6 +192,8 @@ ErrorOr<ProgramSearch> PrepareProgramSearch(const SearchOptions& common, const P
     // may be a secret.
     search.command.run_words += " --env=" + ShellWord(text);
   }
+  if (auto added = AddSimulatedCluster(options.corosync, search.plan); !added)
+    return Error(added.error());
   const auto corosync = SetupOf(options.corosync);
   if (!corosync) return Error(corosync.error());
   const auto prepared =

@@ -114,11 +114,9 @@ run 2 --strict --plan="$work/plan.yaml" -- sleep 1
 says 'deleting totem.tokne in step 0, reload, had no effect: there is no such key'
 [[ $err != *'version in'* && $err != *'0. in'* ]] || fail "$last" "$err"
 
-test_case 'services that the simulated one lacks'
-run 0 -- corosync-cmapctl -g totem.version
+test_case 'a client of other services gets no note'
+run 0 -- corosync-quorumtool -s
 [[ $err != *note* ]] || fail "$last" "$err"
-run 1 -- corosync-quorumtool -s
-says "note: the program tried to use other corosync services (quorum), but only CMAP is simulated; use --corosync"
 
 test_case 'statistics: clients cannot set them, and they count by themselves'
 printf 'cmapsim: 1\nsteps: [{op: set, by: peer, key: stats.srp.mcast_tx, value: uint64:7}]\n' >"$work/statistic.yaml"

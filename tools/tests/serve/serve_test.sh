@@ -23,11 +23,9 @@ for transport in shm socket; do
     until [[ -z $(files) ]]; do sleep 0.01; done'
 done
 
-test_case 'messages name services that are not served'
-call 0 serve -- sh -c 'corosync-quorumtool -s; corosync-quorumtool -s; corosync-cmapctl -g totem.version'
-prints 'totem.version (u32) = 2'
-[[ $err == *"cmapsim: refused a connection to corosync's quorum service: only the cmap service is available"* ]] ||
-  fail "$last" "$err"
+test_case 'the other services'
+call 0 serve -- corosync-quorumtool -s
+prints 'Quorate:          Yes'
 
 test_case "the command's status"
 call 7 serve -- sh -c 'exit 7'

@@ -1,5 +1,5 @@
-// The processes in CPG groups beside a program (peer_process.h), as their parent sees them. It never
-// blocks on them, because a step can take as long as a change of the membership.
+// The processes in CPG groups beside a program (peer_process.h), as their parent sees them. It
+// never blocks on them, because a step can take as long as a change of the membership.
 //
 //   peers.Ask(step, node, [](const std::string& answer) { ... });
 //   peers.AddPolled(polled); poll(...); peers.TakeAnswers();

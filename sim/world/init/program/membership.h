@@ -16,18 +16,13 @@ inline namespace init {
 // For how long a step may wait for the memberships.
 inline constexpr Nanos kLongestChange = 5 * 60 * kSecond;
 
-[[nodiscard]] inline bool ChangesMembership(const Step& step) {
-  return step.op == Op::kMember || step.op == Op::kReset || step.op == Op::kCut ||
-         step.op == Op::kHeal;
-}
-
 [[nodiscard]] bool IsStopped(const Node& node);
 // Whether the node's daemon runs, and is not stopped.
 [[nodiscard]] bool IsActive(const Node& node);
 
 // Waits until the members of each active daemon are the active daemons that it can reach, and its
-// services have synchronised. A node that is not in the nodelist must not be a member. Returns false
-// after kLongestChange. Other threads may change the cluster meanwhile.
+// services have synchronised. A node that is not in the nodelist must not be a member. Returns
+// false after kLongestChange. Other threads may change the cluster meanwhile.
 [[nodiscard]] bool AwaitMemberships(const std::deque<Node>& nodes,
                                     const CorosyncClient& unconnected);
 

@@ -74,8 +74,8 @@ class PeerProcess {
     return result;
   }
 
-  // Closes the connection if the daemon is gone, which cpg_dispatch does not report. With the socket
-  // transport, only a request shows it.
+  // Closes the connection if the daemon is gone, which cpg_dispatch does not report. With the
+  // socket transport, only a request shows it.
   cs_error_t Dispatch(int timeout_ms) {
     if (group_.descriptor() < 0) return CS_ERR_LIBRARY;
     pollfd polled = {group_.descriptor(), POLLIN, 0};

@@ -48,7 +48,7 @@ using Pipe = std::array<int, 2>;  // of descriptors: the reading end, and the wr
   server::PlannedService service(
       {.plan = plan,
        .control = std::string(kRequestSocket, adopts ? sizeof kRequestSocket : 0),
-       .alone = true,
+       .serves_others = true,
        .say = &Say,
        .serves_all = true,
        .has_guest = adopts,

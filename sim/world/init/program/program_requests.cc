@@ -71,7 +71,7 @@ void ProgramSteps::AnswerRequest(int64_t number, const std::vector<Step>& steps,
     }
   }
   const Step& step = steps.front();
-  if (number == kAsksForMessages) return group_peers_.Ask(step, nullptr, reply);
+  if (number == server::kAsksForMessages) return group_peers_.Ask(step, nullptr, reply);
   if (IsOfGroupPeer(step.op)) return AskGroupPeer(step, reply);
   if (ChangesMembership(step) && !IsStopped(first_)) return ChangeMembershipAndReply(steps, reply);
   reply(AnswerAtOnce(number, step));
@@ -112,7 +112,7 @@ std::string ProgramSteps::AnswerAtOnce(int64_t number, const Step& step) {
   }
   if (!first_.corosync().running()) return "dead";
   if (IsStopped(first_)) return "stopped";
-  if (number == kAsksForMembers) {
+  if (number == server::kAsksForMembers) {
     std::string ids;
     for (const uint32_t id : of_adopted_.Members()) ids += " " + std::to_string(id);
     return ids.empty() ? "dead" : "CS_OK" + ids;

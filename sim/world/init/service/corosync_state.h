@@ -16,13 +16,6 @@ inline namespace init {
 // In a daemon's environment: its shim serves the program of the world.
 inline constexpr char kServesWorld[] = "CMAPSIM_SERVES_WORLD";
 
-// In a request of an adopted process, these replace the number of the step.
-// The answer has the ids of the local node's members: "CS_OK 1 2".
-inline constexpr int64_t kAsksForMembers = -3;
-// The answer has the messages that the step's `process` has received, without the first `context`
-// ones. Each has its node, its pid and its escaped bytes: "CS_OK 1:104:vote 3:131:a\x20b".
-inline constexpr int64_t kAsksForMessages = -4;
-
 // The shared state of the real corosync that serves a program. It is all zeros at first.
 struct CorosyncState {
   // Set by the outside.

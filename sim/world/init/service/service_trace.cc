@@ -57,9 +57,9 @@ const std::vector<Fault>* ServiceTrace::NewFaults() {
   return &faults_;
 }
 
-void ServiceTrace::OnRefused(std::string_view service) {
-  TheProgram().Note("refused " + std::string(service) + "\n");
-}
+void ServiceTrace::OnVotequorumRefused() { TheProgram().Note("lacks-votequorum\n"); }
+
+void ServiceTrace::OnUnsimulated(const std::string& message) { EndWorldWithError(message.c_str()); }
 
 void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, int64_t nth) {
   NoteEvent();
@@ -82,13 +82,12 @@ void ServiceTrace::OnRequest(int64_t connection, const wire::Request& request, i
   line.Field("nth", nth).End();
 }
 
-void ServiceTrace::OnRequest(int64_t connection, std::string_view request, bool needs_ring,
-                             int64_t nth) {
+void ServiceTrace::OnRequest(int64_t connection, const wire::OtherRequest& request, int64_t nth) {
   NoteEvent();
   if (!TheConfig().traces) return;
   TraceWriter& line = Line('|').Word("service").Field("connection", connection);
-  line.Field("request", request);
-  if (needs_ring) line.Field("needs", "ring");
+  line.Field("request", request.FullName());
+  if (request.needs_ring) line.Field("needs", "ring");
   line.Field("nth", nth).End();
 }
 

@@ -28,7 +28,9 @@ class ServiceTrace : public server::ServerEnvironment {
   void OnPoint(FaultKind kind, int64_t nth) override;
   void OnEvent() override;
   [[nodiscard]] const std::vector<Fault>* NewFaults() override;
-  void OnRefused(std::string_view service) override;
+  void OnVotequorumRefused() override;
+  void OnRequest(int64_t connection, const wire::OtherRequest& request, int64_t nth) override;
+  void OnUnsimulated(const std::string& message) override;
   void OnRequest(int64_t connection, const wire::Request& request, int64_t nth) override;
   void OnStep(const Step& step, std::string_view result) override;
   void OnLastKeys(std::string_view keys) override;
@@ -37,8 +39,6 @@ class ServiceTrace : public server::ServerEnvironment {
   void OnListening(bool only) override;
   void Reach(const Step& step) override;
 
-  // A request to another service of the real corosync, such as "cpg_join".
-  void OnRequest(int64_t connection, std::string_view request, bool needs_ring, int64_t nth);
   // Begins the line "| corosync WORD". Null: the trace has no host level, or the program is over.
   [[nodiscard]] TraceWriter* OfCorosync(std::string_view word);
 

@@ -29,10 +29,6 @@ void DeclarePlanRules(CommandLine& line) {
       .OnlyNote();
 }
 
-void DeclareConfigRule(CommandLine& line) {
-  line.Needs({"--config"}, {"--corosync"}, "only the real corosync reads a configuration file");
-}
-
 }  // namespace
 
 // With --service=sim, the summary says that a daemon was not run.
@@ -44,10 +40,7 @@ void DeclareCheckRules(CommandLine& line) {
                 "Bazel chooses the shard and the location of the results");
 }
 
-void DeclareFuzzRules(CommandLine& line) {
-  line.OnlyFor(kFuzzProgram);
-  DeclareConfigRule(line);
-}
+void DeclareFuzzRules(CommandLine& line) { line.OnlyFor(kFuzzProgram); }
 
 void DeclareReplayRules(CommandLine& line) {
   line.Excludes({"--library", "--driver", "--corosync-library-dir"}, {kWithProgram},
@@ -60,7 +53,6 @@ void DeclareReplayRules(CommandLine& line) {
   line.Needs({"--core"}, {kWithProgram}, "core files are not supported for a library; use --gdb");
   line.Needs({"--config"}, {kWithProgram},
              "a plan that tests a library relies on corosync's default initial keys");
-  DeclareConfigRule(line);
   line.Excludes({"--gdb"}, {"--driver", "--real-time"},
                 "gdb can debug only a library that runs in virtual time; alternatively, generate a "
                 "C program from the plan and pass it after --");
@@ -74,7 +66,6 @@ void DeclareReportRules(CommandLine& line) {
 
 void DeclareRunRules(CommandLine& line) {
   line.Needs({"--nth"}, {"--trace"}, "the call numbers appear only in a trace");
-  DeclareConfigRule(line);
   line.Excludes({"--gdb"}, {kWithTestProgram},
                 "use CMAPSIM_NO_FORK=1 gdb -ex 'handle SIGSYS noprint' --args PROGRAM");
   line.Excludes(
@@ -105,7 +96,6 @@ void DeclareSweepRules(CommandLine& line) {
   line.Excludes(
       {"--transport=both"}, {kWithProgram},
       "a sweep of a program uses one transport; run one sweep with shm and another with socket");
-  DeclareConfigRule(line);
   line.Excludes({"--unfair", "--every-point"}, {kOnlyEarlierFaults},
                 "the saved findings determine which faults are injected, and where")
       .OnlyNote();

@@ -1,4 +1,4 @@
-#include "testing/fuzz/inputs/votequorum.h"
+#include "sim/service/model/votequorum.h"
 
 #include <gtest/gtest.h>
 
@@ -8,8 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace cmapsim {
-inline namespace fuzz {
+namespace cmapsim::model {
 namespace {
 
 // The local node is the first one. testing/tests/cc_peers_test.sh compares with real daemons.
@@ -110,5 +109,4 @@ TEST_F(VotequorumTest, EachMemberAnnouncesTheExpectedVotesOfAReload) {
 }
 
 }  // namespace
-}  // namespace fuzz
-}  // namespace cmapsim
+}  // namespace cmapsim::model

@@ -1,18 +1,14 @@
-#include "testing/fuzz/services/quorum_device.h"
+#include "sim/service/model/quorum_device.h"
 
 #include <corosync/votequorum.h>
 
 #include <algorithm>
 
-#include "sim/host/machine/virtual_host.h"
-
-namespace cmapsim {
-inline namespace fuzz {
+namespace cmapsim::model {
 namespace {
 
-Nanos DeadlineFromKey(const KeyReader& keys, std::string_view key, uint32_t usual_ms) {
-  return g_host->Now() +
-         keys.NumberOfType(key, ValueType::kUInt32).value_or(usual_ms) * kMillisecond;
+Nanos TimeoutFromKey(const KeyReader& keys, std::string_view key, uint32_t usual_ms) {
+  return keys.NumberOfType(key, ValueType::kUInt32).value_or(usual_ms) * kMillisecond;
 }
 
 }  // namespace
@@ -20,13 +16,12 @@ Nanos DeadlineFromKey(const KeyReader& keys, std::string_view key, uint32_t usua
 cs_error_t QuorumDevice::Register(std::string_view name) {
   if (!name_.empty() && name_ != name) return CS_ERR_EXIST;
   name_ = name;
-  g_host->pretended().Note(Pretence::kQuorumDevice);
   return CS_OK;
 }
 
 cs_error_t QuorumDevice::Unregister(std::string_view name) {
   const cs_error_t result = CheckName(name);
-  if (result == CS_OK) *this = {};
+  if (result == CS_OK) *this = QuorumDevice(*environment_);
   return result;
 }
 
@@ -48,18 +43,19 @@ cs_error_t QuorumDevice::Poll(std::string_view name, bool casts_vote, bool knows
   if (const cs_error_t result = CheckName(name); result != CS_OK) return result;
   casts_vote_ = casts_vote;
   is_awaited_ = false;
-  alive_until_ns_ =
-      DeadlineFromKey(keys, "quorum.device.timeout", VOTEQUORUM_QDEVICE_DEFAULT_TIMEOUT);
+  alive_until_ns_ = environment_->Now() + TimeoutFromKey(keys, "quorum.device.timeout",
+                                                         VOTEQUORUM_QDEVICE_DEFAULT_TIMEOUT);
   return CS_OK;
 }
 
 void QuorumDevice::AwaitPollForNewRing(const KeyReader& keys) {
   if (!IsAlive()) return;
   is_awaited_ = true;
-  alive_until_ns_ =
-      DeadlineFromKey(keys, "quorum.device.sync_timeout", VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT);
-  usual_end_of_wait_ns_ = std::min(
-      alive_until_ns_, g_host->Now() + VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT * kMillisecond);
+  alive_until_ns_ = environment_->Now() + TimeoutFromKey(keys, "quorum.device.sync_timeout",
+                                                         VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT);
+  usual_end_of_wait_ns_ =
+      std::min(alive_until_ns_,
+               environment_->Now() + VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT * kMillisecond);
 }
 
 unsigned QuorumDevice::Flags() const {
@@ -76,7 +72,6 @@ cs_error_t QuorumDevice::CheckName(std::string_view name) const {
   return name_ == name ? CS_OK : CS_ERR_INVALID_PARAM;
 }
 
-bool QuorumDevice::IsAlive() const { return g_host->Now() < alive_until_ns_; }
+bool QuorumDevice::IsAlive() const { return environment_->Now() < alive_until_ns_; }
 
-}  // namespace fuzz
-}  // namespace cmapsim
+}  // namespace cmapsim::model

@@ -1,19 +1,36 @@
-#include "testing/fuzz/inputs/cluster_view.h"
+#include "sim/service/model/cluster_view.h"
 
 #include <arpa/inet.h>
 
 #include <algorithm>
+#include <array>
 
 #include "sim/service/cmap/rules.h"
 
-namespace cmapsim {
-inline namespace fuzz {
+namespace cmapsim::model {
+namespace {
+
+std::string InShortestForm(const std::string& address) {
+  in6_addr number;
+  std::array<char, INET6_ADDRSTRLEN> text;
+  if (inet_pton(AF_INET6, address.c_str(), &number) != 1) return address;
+  return inet_ntop(AF_INET6, &number, text.data(), text.size());
+}
+
+}  // namespace
 
 bool ClusterView::IsMember(uint32_t id) const { return std::ranges::binary_search(members, id); }
 
 const ListedNode* ClusterView::Find(uint32_t id) const {
   const auto at = std::ranges::find(nodes, id, &ListedNode::id);
   return at == nodes.end() ? nullptr : &*at;
+}
+
+std::string ListedNode::TextOfAddresses() const {
+  std::string text;
+  for (const auto& [number, link] : links)
+    text += "r(" + std::to_string(number) + ") ip(" + link.address + ") ";
+  return text;
 }
 
 uint32_t KeyReader::Number(std::string_view key) const {
@@ -33,6 +50,8 @@ std::string KeyReader::Text(std::string_view key) const {
                                                                 : "");
 }
 
+std::string PrefixOfMember(uint32_t id) { return "runtime.members." + std::to_string(id) + "."; }
+
 bool IsNumericAddress(const std::string& host) {
   in6_addr number;
   return inet_pton(AF_INET, host.c_str(), &number) == 1 ||
@@ -50,9 +69,9 @@ ClusterView ReadCluster(const KeyReader& keys) {
     for (int link = 0; link < kLinks; ++link) {
       const std::string host = keys.Text(of_node + "ring" + std::to_string(link) + "_addr");
       if (host.empty()) continue;
-      node.links[link] = {host, IsNumericAddress(host) ? host
-                                                       : "10." + std::to_string(link) + "." +
-                                                             std::to_string(place / 250) + "." +
+      node.links[link] = {host, IsNumericAddress(host) ? InShortestForm(host)
+                                                       : "10." + std::to_string(place / 250) + "." +
+                                                             std::to_string(link) + "." +
                                                              std::to_string(place % 250 + 1)};
     }
     if (place > 0 && node.id == 0 && node.links.empty()) break;
@@ -66,5 +85,4 @@ ClusterView ReadCluster(const KeyReader& keys) {
   return view;
 }
 
-}  // namespace fuzz
-}  // namespace cmapsim
+}  // namespace cmapsim::model

@@ -6,22 +6,21 @@
 //   votes.EndRing();
 //   votes.is_quorate();
 //
-// The other nodes have the same corosync.conf and no quorum device, and a node that joins is not
-// quorate. Unlike in corosync, the quorum is not cut to eight bits.
+// The other nodes have the same corosync.conf and no quorum device. Unlike in corosync, the quorum
+// is not cut to eight bits.
 #pragma once
 
 #include <corosync/votequorum.h>
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <vector>
 
-#include "testing/fuzz/inputs/cluster_view.h"
-#include "testing/fuzz/inputs/key_changes.h"
+#include "sim/service/model/cluster_view.h"
 
-namespace cmapsim {
-inline namespace fuzz {
+namespace cmapsim::model {
 
 class Votequorum {
  public:
@@ -32,20 +31,40 @@ class Votequorum {
     bool is_member = true;
   };
 
+  // What a node tells the others when a ring forms.
+  struct Report {
+    uint32_t votes = 0;
+    uint32_t expected = 0;
+    bool is_quorate = false;
+  };
+  using Reports = std::map<uint32_t, Report>;  // by node
+
   // `tracked_votes` is what an earlier process has stored for `expected_votes_tracking`.
   Votequorum(const KeyReader& keys, const ClusterView& listed, uint32_t tracked_votes = 0);
 
   // The cluster has new members. Returns the window of last_man_standing in milliseconds, if one
   // begins now. The caller then calls EndWindow.
   std::optional<uint32_t> BeginRing(const ClusterView& cluster);
-  // The members exchange their votes.
-  void ExchangeVotes(const ClusterView& cluster);
+  // The members exchange their votes. A new member without a report has just started.
+  void ExchangeVotes(const ClusterView& cluster, const Reports& reports = {});
   void EndRing();
   void EndWindow();
   // The keys have changed: on all nodes in a reload, or else only on this one.
   void Reconfigure(const KeyReader& keys, const ClusterView& listed, bool is_reload);
   void SetDeviceFlags(unsigned flags);  // VOTEQUORUM_INFO_QDEVICE_*
+  // Requests of clients.
+  [[nodiscard]] cs_error_t SetExpected(uint32_t expected);
+  [[nodiscard]] cs_error_t SetVotes(uint32_t id, uint32_t votes);
+  void CancelWaitForAll();
 
+  // The state of another member of the current ring.
+  [[nodiscard]] Votequorum AsSeenBy(uint32_t id) const;
+  // Continues from a report of this node, whatever the rings so far have given.
+  void Assume(const Report& own);
+  [[nodiscard]] Report report() const { return {Find(local_id_)->votes, expected(), is_quorate_}; }
+  [[nodiscard]] const NodeIds& members() const { return members_; }
+  // False if the options conflict with the configured quorum device.
+  [[nodiscard]] bool device_can_operate() const { return device_can_operate_; }
   [[nodiscard]] bool is_quorate() const { return is_quorate_; }
   [[nodiscard]] bool is_synchronising() const { return is_synchronising_; }
   [[nodiscard]] uint32_t expected() const { return Find(local_id_)->expected; }
@@ -70,6 +89,8 @@ class Votequorum {
   Node& local() { return FindOrAdd(local_id_); }
   [[nodiscard]] bool WaitsForAll() const { return wait_for_all_.value_or(is_two_node_given_); }
   [[nodiscard]] uint32_t VotesOfMembers() const;
+  [[nodiscard]] uint32_t TotalVotes() const;
+  [[nodiscard]] uint32_t QuorumFor(uint32_t expected, uint32_t least = 0) const;
   [[nodiscard]] uint32_t HighestExpected() const;
   [[nodiscard]] bool HasMember(uint32_t id) const;
   [[nodiscard]] bool WinsTie() const;
@@ -81,7 +102,7 @@ class Votequorum {
   void Recalculate(bool may_decrease, bool by_current_nodes = false);
   void DecideQuorum(uint32_t total);
 
-  const uint32_t local_id_;
+  uint32_t local_id_;
   // Only a start reads these options.
   const std::optional<bool> wait_for_all_;
   const bool allows_downscale_;
@@ -95,6 +116,7 @@ class Votequorum {
   bool is_two_node_given_ = false;
   bool is_two_node_ = false;
   bool has_had_device_ = false;
+  bool device_can_operate_ = true;
   uint32_t device_votes_ = 0;
   unsigned device_flags_ = 0;
   uint32_t barrier_ = 0;
@@ -111,5 +133,4 @@ class Votequorum {
   std::optional<uint32_t> highest_id_;
 };
 
-}  // namespace fuzz
-}  // namespace cmapsim
+}  // namespace cmapsim::model

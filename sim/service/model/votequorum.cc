@@ -1,12 +1,11 @@
-#include "testing/fuzz/inputs/votequorum.h"
+#include "sim/service/model/votequorum.h"
 
 #include <algorithm>
 #include <cstdlib>
 #include <string>
 #include <utility>
 
-namespace cmapsim {
-inline namespace fuzz {
+namespace cmapsim::model {
 namespace {
 
 std::optional<bool> FlagOfKey(const KeyReader& keys, std::string_view key) {
@@ -57,6 +56,12 @@ void Votequorum::ReadConfiguration(const KeyReader& keys, const ClusterView& lis
 
   const bool has_device = !keys.Text("quorum.device.model").empty();
   has_had_device_ = has_had_device_ || has_device;
+  if (has_device && (device_flags_ & VOTEQUORUM_INFO_QDEVICE_REGISTERED) != 0)
+    is_two_node_ = is_two_node_given_ = false;
+  if (has_device) {
+    device_can_operate_ = !is_two_node_given_ && !is_last_man_standing_ && !allows_downscale_ &&
+                          tie_breaker_ == TieBreaker::kNone;
+  }
   if (!has_device) {
     device_votes_ = 0;
   } else if (const auto votes = keys.NumberOfType("quorum.device.votes", ValueType::kUInt32)) {
@@ -92,6 +97,19 @@ uint32_t Votequorum::VotesOfMembers() const {
   return total;
 }
 
+uint32_t Votequorum::TotalVotes() const {
+  const bool device_votes = (device_flags_ & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
+  return VotesOfMembers() + (device_votes ? device_votes_ : 0);
+}
+
+// calculate_quorum
+uint32_t Votequorum::QuorumFor(uint32_t expected, uint32_t least) const {
+  const bool device_votes = (device_flags_ & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
+  const auto voters = std::ranges::count(nodes_, true, &Node::is_member) + (device_votes ? 1 : 0);
+  if (is_two_node_ && voters <= 2) return 1;
+  return std::max(std::max(expected, TotalVotes()) / 2 + 1, least);
+}
+
 uint32_t Votequorum::HighestExpected() const {
   uint32_t highest = 0;
   for (const Node& node : nodes_) highest = std::max(highest, node.is_member ? node.expected : 0);
@@ -119,13 +137,15 @@ std::optional<uint32_t> Votequorum::BeginRing(const ClusterView& cluster) {
 }
 
 // votequorum_sync_process, on all members.
-void Votequorum::ExchangeVotes(const ClusterView& cluster) {
+void Votequorum::ExchangeVotes(const ClusterView& cluster, const Reports& reports) {
   const bool was_quorate = is_quorate_;
   const uint32_t expected_before = expected();
   for (const uint32_t id : members_) {
     const Node* const known = Find(id);
     if (id == local_id_) {
       ReceiveNodeInfo(Node(*known), /*is_sender_quorate=*/false);
+    } else if (const auto sent = reports.find(id); sent != reports.end()) {
+      ReceiveNodeInfo({id, sent->second.votes, sent->second.expected}, sent->second.is_quorate);
     } else if (known != nullptr && known->is_member) {
       ReceiveNodeInfo({id, known->votes, expected_before}, was_quorate);
     } else {
@@ -168,6 +188,50 @@ void Votequorum::SetDeviceFlags(unsigned flags) {
   if (std::exchange(device_flags_, flags) != flags) Recalculate(/*may_decrease=*/false);
 }
 
+// message_handler_req_lib_votequorum_setexpected
+cs_error_t Votequorum::SetExpected(uint32_t expected) {
+  if (expected < TotalVotes() || (is_quorate_ && QuorumFor(expected) > TotalVotes()))
+    return CS_ERR_INVALID_PARAM;
+  ReceiveExpectedVotes(expected);
+  return CS_OK;
+}
+
+// message_handler_req_lib_votequorum_setvotes
+cs_error_t Votequorum::SetVotes(uint32_t id, uint32_t votes) {
+  const bool is_of_device = id == VOTEQUORUM_QDEVICE_NODEID;
+  if (!is_of_device && Find(id) == nullptr) return CS_ERR_NAME_NOT_FOUND;
+  uint32_t& held = is_of_device ? device_votes_ : FindOrAdd(id).votes;
+  const uint32_t before = std::exchange(held, votes);
+  const uint32_t quorum = QuorumFor(HighestExpected());
+  if (quorum < TotalVotes() / 2 || quorum > TotalVotes()) {
+    held = before;
+    return CS_ERR_INVALID_PARAM;
+  }
+  Recalculate(/*may_decrease=*/true);
+  return CS_OK;
+}
+
+void Votequorum::CancelWaitForAll() {
+  is_waiting_for_all_ = false;
+  Recalculate(/*may_decrease=*/false);
+}
+
+Votequorum Votequorum::AsSeenBy(uint32_t id) const {
+  Votequorum other = *this;
+  other.local_id_ = id;
+  other.device_flags_ = 0;
+  other.on_quorum_change = other.on_expected_votes = [] {};
+  return other;
+}
+
+void Votequorum::Assume(const Report& own) {
+  SetExpectedOfMembers(own.expected);
+  local().votes = own.votes;
+  quorum_ = QuorumFor(own.expected);
+  is_quorate_ = own.is_quorate;
+  if (WaitsForAll()) is_waiting_for_all_ = !is_quorate_;
+}
+
 // message_handler_req_exec_votequorum_nodeinfo
 void Votequorum::ReceiveNodeInfo(const Node& sent, bool is_sender_quorate) {
   const bool adopts = !is_quorate_ && is_sender_quorate;
@@ -194,7 +258,7 @@ void Votequorum::SetExpectedOfMembers(uint32_t expected) {
   }
 }
 
-// recalculate_quorum and calculate_quorum
+// recalculate_quorum
 void Votequorum::Recalculate(bool may_decrease, bool by_current_nodes) {
   const auto count = static_cast<uint32_t>(std::ranges::count(nodes_, true, &Node::is_member));
   const uint32_t of_members = VotesOfMembers();
@@ -204,16 +268,13 @@ void Votequorum::Recalculate(bool may_decrease, bool by_current_nodes) {
   }
   if (tracks_votes_) tracked_votes_ = std::max(tracked_votes_, expected());
 
-  const bool device_votes = (device_flags_ & VOTEQUORUM_INFO_QDEVICE_CAST_VOTE) != 0;
-  const uint32_t total = of_members + (device_votes ? device_votes_ : 0);
   const uint32_t voters = count + (device_votes_ > 0 ? 1 : 0);
   const uint32_t highest = !by_current_nodes   ? HighestExpected()
                            : allows_downscale_ ? std::max(barrier_, voters)
                                                : voters;
-  quorum_ = std::max(std::max(highest, total) / 2 + 1, may_decrease ? 0 : quorum_);
-  if (is_two_node_ && count + (device_votes ? 1 : 0) <= 2) quorum_ = 1;
+  quorum_ = QuorumFor(highest, may_decrease ? 0 : quorum_);
   if (by_current_nodes) SetExpectedOfMembers(voters);
-  DecideQuorum(total);
+  DecideQuorum(TotalVotes());
 }
 
 // are_we_quorate
@@ -286,9 +347,8 @@ KeyValues Votequorum::Keys() const {
   if (is_waiting_for_all_)
     add("wait_for_all_status", ValueType::kUInt8, *is_waiting_for_all_ ? 1 : 0);
   if (given_tie_breaker_) add("atb_type", ValueType::kUInt32, static_cast<uint32_t>(tie_breaker_));
-  if (has_had_device_) add("qdevice_can_operate", ValueType::kUInt8, 1);
+  if (has_had_device_) add("qdevice_can_operate", ValueType::kUInt8, device_can_operate_ ? 1 : 0);
   return keys;
 }
 
-}  // namespace fuzz
-}  // namespace cmapsim
+}  // namespace cmapsim::model

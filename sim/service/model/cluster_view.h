@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
+#include "sim/core/value.h"
 #include "sim/service/cmap/types.h"
 
-namespace cmapsim {
-inline namespace fuzz {
+namespace cmapsim::model {
 
 // Reads keys of the ordinary map, either from the running service or from its initial keys.
 class KeyReader {
@@ -30,17 +30,22 @@ class KeyReader {
   Lookup find_;
 };
 
+using KeyValues = std::map<std::string, Value, std::less<>>;
 using NodeIds = std::vector<uint32_t>;
 
 struct ListedNode {
   uint32_t id = 0;
   uint32_t votes = 1;
   std::string name;
+  // A host name gets the address that it has in a world with real daemons.
   struct Link {
     std::string host;     // as the nodelist has it
     std::string address;  // numeric
   };
   std::map<int, Link> links;
+
+  // As in `runtime.members.N.ip`.
+  [[nodiscard]] std::string TextOfAddresses() const;
 };
 
 struct ClusterView {
@@ -53,9 +58,10 @@ struct ClusterView {
   [[nodiscard]] bool IsMember(uint32_t id) const;
 };
 
+// "runtime.members.2." for node 2.
+[[nodiscard]] std::string PrefixOfMember(uint32_t id);
 [[nodiscard]] bool IsNumericAddress(const std::string& host);
 // In the result, all nodes are members.
 [[nodiscard]] ClusterView ReadCluster(const KeyReader& keys);
 
-}  // namespace fuzz
-}  // namespace cmapsim
+}  // namespace cmapsim::model

@@ -8,13 +8,15 @@
 #include <string_view>
 
 #include "sim/core/time.h"
-#include "testing/fuzz/inputs/cluster_view.h"
+#include "sim/service/model/cluster_view.h"
+#include "sim/service/model/environment.h"
 
-namespace cmapsim {
-inline namespace fuzz {
+namespace cmapsim::model {
 
 class QuorumDevice {
  public:
+  explicit QuorumDevice(Environment& environment) : environment_(&environment) {}
+
   cs_error_t Register(std::string_view name);
   // These fail unless a device of this name has registered.
   cs_error_t Unregister(std::string_view name);
@@ -37,6 +39,7 @@ class QuorumDevice {
   [[nodiscard]] cs_error_t CheckName(std::string_view name) const;
   [[nodiscard]] bool IsAlive() const;
 
+  Environment* environment_;
   std::string name_;
   Nanos alive_until_ns_ = 0;
   Nanos usual_end_of_wait_ns_ = 0;
@@ -45,5 +48,4 @@ class QuorumDevice {
   bool master_wins_ = false;
 };
 
-}  // namespace fuzz
-}  // namespace cmapsim
+}  // namespace cmapsim::model
