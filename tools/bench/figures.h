@@ -17,6 +17,8 @@ void ComparePrograms();
 void CompareFuzzing();
 // Compares a unit test and a case of a property with the same tests of a mocked libcmap.
 void CompareUnitTests();
+// Compares tests and a sweep of clients of quorum and CPG with the same beside real daemons.
+void CompareServices();
 // Compares requests to cmapsim's own service, and as steps of a live plan, with a bare loop of
 // requests to corosync.
 void CompareRequests();

@@ -43,6 +43,7 @@ int main(int argc, char** argv) {
   cmapsim::ComparePrograms();
   cmapsim::CompareFuzzing();
   cmapsim::CompareUnitTests();
+  cmapsim::CompareServices();
   cmapsim::CompareRequests();
   cmapsim::RegisterScaling();
   cmapsim::CountingReporter reporter;

@@ -1,0 +1,2 @@
+cmapsim: 1
+cluster: {nodes: 3}
