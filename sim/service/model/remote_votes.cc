@@ -13,7 +13,8 @@ void RemoteVotes::Save(const Votequorum& local, Saved& saved) const {
   };
   for (const Votequorum::Node& node : local.nodes()) {
     if (node.is_member && !Has(node.id))
-      add(node.id, local, {node.votes, local.expected(), local.is_quorate()});
+      add(node.id, local,
+          {node.votes, std::max(node.own_expected, local.expected()), local.is_quorate()});
   }
   for (const auto& [id, votes] : nodes_) add(id, votes, votes.report());
 }

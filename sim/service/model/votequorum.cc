@@ -140,14 +140,20 @@ std::optional<uint32_t> Votequorum::BeginRing(const ClusterView& cluster) {
 void Votequorum::ExchangeVotes(const ClusterView& cluster, const Reports& reports) {
   const bool was_quorate = is_quorate_;
   const uint32_t expected_before = expected();
+  const bool has_quorate_side = was_quorate || std::ranges::any_of(reports, [](const auto& each) {
+                                  return each.second.is_quorate;
+                                });
   for (const uint32_t id : members_) {
     const Node* const known = Find(id);
     if (id == local_id_) {
       ReceiveNodeInfo(Node(*known), /*is_sender_quorate=*/false);
     } else if (const auto sent = reports.find(id); sent != reports.end()) {
       ReceiveNodeInfo({id, sent->second.votes, sent->second.expected}, sent->second.is_quorate);
+      FindOrAdd(id).own_expected = has_quorate_side ? 0 : sent->second.expected;
     } else if (known != nullptr && known->is_member) {
-      ReceiveNodeInfo({id, known->votes, expected_before}, was_quorate);
+      const uint32_t own_expected = known->own_expected;
+      ReceiveNodeInfo({id, known->votes, std::max(own_expected, expected_before)}, was_quorate);
+      FindOrAdd(id).own_expected = own_expected;
     } else {
       ReceiveNodeInfo({id, cluster.Find(id)->votes, expected_before}, /*is_sender_quorate=*/false);
     }
@@ -254,7 +260,7 @@ void Votequorum::ReceiveExpectedVotes(uint32_t expected) {
 
 void Votequorum::SetExpectedOfMembers(uint32_t expected) {
   for (Node& node : nodes_) {
-    if (node.is_member && expected > 0) node.expected = expected;
+    if (node.is_member && expected > 0) node = {node.id, node.votes, expected};
   }
 }
 

@@ -29,6 +29,8 @@ class Votequorum {
     uint32_t votes = 0;
     uint32_t expected = 0;
     bool is_member = true;
+    // What the node itself expects, if it has merged while neither side was quorate. Otherwise 0.
+    uint32_t own_expected = 0;
   };
 
   // What a node tells the others when a ring forms.
