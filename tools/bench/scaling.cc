@@ -46,9 +46,9 @@ Plan Trackers(int count) {
 
 // All keys exist from the start. The client reads one of them.
 Plan Keys(int count) {
-  Plan plan;
-  std::vector<FirstKey>& keys = plan.keys.emplace();
-  for (int i = 0; i < count; ++i) keys.push_back({.key = Key(i), .value = Number(i)});
+  Plan plan = {};
+  plan.keys = std::vector<FirstKey>();
+  for (int i = 0; i < count; ++i) plan.keys->push_back({.key = Key(i), .value = Number(i)});
   plan.steps = {suite::Initialize(), suite::OnKey(Op::kGet, Key(count / 2))};
   return Finalized(std::move(plan));
 }
