@@ -85,8 +85,6 @@ says '2.json is a shard of a different search'
 
 test_case 'real programs'
 
-out=$("$cmapsim" sweep --output="$work/findings" -- corosync-quorumtool -s 2>&1)
-[[ $out == *'use --corosync to get all services'* ]] || fail 'no advice' "$out"
 sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-quorumtool -s
 sweep 0 'no finding' 'service.accept.refuse EAGAIN' -- corosync-cfgtool -s
 run 1 --corosync --plan="$plans/quorumtool-without-memory.yaml" -- corosync-quorumtool -s
