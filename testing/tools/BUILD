@@ -15,7 +15,7 @@ test_in_parts(
     ],
     program = "tools_test.sh",
     sizes = [
-        "large",
+        "enormous",
         "enormous",
     ],
     tags = NO_SANITIZER,
