@@ -25,7 +25,7 @@ Rate RateOfUnitTests(bool is_real) {
 }
 
 Rate RateOfSweep(bool is_real) {
-  const std::string faults = brief_benchmark ? "service.accept.refuse" : "service.*";
+  const std::string faults = brief_benchmark ? "service.accept.refuse EAGAIN" : "service.*";
   return RunRateOfSweep(std::string(is_real ? "--corosync " : "") + "--jobs=1 --faults='" + faults +
                         "' --plan=tools/bench/measured/three_nodes.yaml -- corosync-quorumtool -s");
 }
