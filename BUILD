@@ -21,6 +21,10 @@ exports_files([
     "fixtures/example_workspace/client/quota.h",
     "fixtures/example_workspace/client/quota.yaml",
     "fixtures/example_workspace/client/quota_test.cc",
+    "fixtures/example_workspace/election/CMakeLists.txt",
+    "fixtures/example_workspace/election/election.cc",
+    "fixtures/example_workspace/election/election.h",
+    "fixtures/example_workspace/election/election_test.cc",
 ])
 
 filegroup(

@@ -131,6 +131,8 @@ try make example_workspace/client 'make -s check' '^\[  PASSED  \] 12 tests'
 try clang example_workspace/program 'make CC=cmapsim-cc LDLIBS=-lcmap nodes; ./nodes -seed=1 -runs=200' '^cmapsim: of 200 inputs'
 try automake example_project 'autoreconf --install; ./configure --quiet; make check' '^# PASS:  2$'
 try cmake example_project 'cmake -B build; cmake --build build; ctest --test-dir build' '^100% tests passed.* out of 2$'
+try ctest example_workspace/election 'cmake -B build; cmake --build build; RC_PARAMS="seed=1 max_success=2" ctest --test-dir build' \
+  '^100% tests passed.* out of 2$'
 try meson example_project 'meson setup build; meson test -C build' '^Ok: *2 *$'
 if command -v cmake >/dev/null; then
   version=$(cmapsim --version | cut -d ' ' -f 2)
