@@ -136,6 +136,15 @@ CMAPSIM_TEST(Cluster, ANodeRestartsRightAfterItsStart) {
   EXPECT_LT(cmapsim::Now(), 10s);
 }
 
+CMAPSIM_TEST(Cluster, StartAndReloadReturnWithTheNewMembership) {
+  cmapsim::UseCluster(3);
+  cmapsim::Kill();
+  cmapsim::Start();
+  EXPECT_EQ(cmapsim::Members(), (Nodes{1, 2, 3}));
+  cmapsim::Reload({}, {"nodelist.node.2."});
+  EXPECT_EQ(cmapsim::Members(), (Nodes{1, 2}));
+}
+
 CMAPSIM_TEST(Cluster, AReloadReachesEachPartition) {
   cmapsim::UseCluster(2);
   cmapsim::Partition({{2}});
@@ -414,6 +423,23 @@ CMAPSIM_TEST(Blocked, OnPurposeIsAllowed) {
   cmapsim::Advance(200s);
   unsigned node = 0;
   EXPECT_EQ(cpg_local_get(client.cpg, &node), CS_OK);
+}
+
+CMAPSIM_TEST(Blocked, ByAnInjectedDelayIsAllowed) {
+  cmapsim::UsePlan("{cmapsim: 1, horizon: 10s}");
+  if (!cmapsim::IsRealCorosync()) GTEST_SKIP();
+  cmapsim::Inject("service.reply.delay, delay: 30s");
+  Client client;
+  EXPECT_TRUE(client.is_quorate);
+}
+
+TEST(GeneratedFaults, AreShortWithRealDaemons) {
+  std::chrono::nanoseconds longest{};
+  rc::check([&] {
+    for (const cmapsim::Fault& fault : *cmapsim::SomeFaults())
+      longest = std::max(longest, fault.delay);
+  });
+  EXPECT_EQ(longest <= 2min, cmapsim::IsRealCorosync());
 }
 
 TEST(ClusterEvents, ArePossibleInTheirOrder) {

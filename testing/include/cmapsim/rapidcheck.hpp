@@ -5,7 +5,7 @@
 //   rc::check("a read is correct or fails", [](cmapsim::Schedule schedule) {
 //     const auto faults = *cmapsim::SomeFaults();    // or SomeFaults(CMAPSIM_DELAYS | CMAPSIM_SIGNALS)
 //     cmapsim::Property([&] {
-//       schedule.Begin();                             // must be the first call
+//       schedule.Begin();                             // first, or after UseCluster
 //       cmapsim::Set("app.quota", uint32_t{20});
 //       for (const auto& fault : faults) fault.Inject();
 //       uint32_t quota = 0;
@@ -115,7 +115,7 @@ struct Schedule {
     if (one_in > 0) plan += "schedule: {one_in: " + std::to_string(one_in) + "}\n";
     return plan;
   }
-  // This must be the first call in the test body.
+  // Only UseCluster or LoadConfig may precede this call in the test body.
   void Begin() const { UsePlan(Plan()); }
 };
 
@@ -188,15 +188,19 @@ inline rc::Gen<Fault> AnyFault(int kinds = internal::kAllKinds) {
   for (const cmapsim_fault_row& row : rows) {
     ends.push_back((ends.empty() ? 0 : ends.back()) + static_cast<size_t>(row.weight));
   }
+  // Real daemons use processor time for each virtual second.
+  const int64_t longest_ns = IsRealCorosync() ? CMAPSIM_MINUTE : delays.back().ns;
   // Taking the smaller of two numbers favours early occurrences, which more runs reach.
-  const auto make = [rows, ends](size_t share, size_t one, size_t other, size_t delay, size_t time) {
+  const auto make = [rows, ends, longest_ns](size_t share, size_t one, size_t other, size_t delay,
+                                             size_t time) {
     const auto row =
         rows.begin() + (std::upper_bound(ends.begin(), ends.end(), share) - ends.begin());
-    while (delay > 0 && delays[delay].ns > row->longest_ns) --delay;
+    while (delay > 0 && delays[delay].ns > std::min<int64_t>(row->longest_ns, longest_ns)) --delay;
     Fault fault =
         internal::FaultOf(*row, static_cast<int64_t>(std::min(one, other)) + 1, delays[delay]);
     if (row->at_any_time != 0 && time >= kTimes) {
-      fault.after = std::chrono::nanoseconds(delays[kFirstTime + time - kTimes].ns);
+      fault.after =
+          std::chrono::nanoseconds(std::min(delays[kFirstTime + time - kTimes].ns, longest_ns));
       fault.delay += fault.after;
     }
     return fault;

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <pthread.h>
 
+#include <algorithm>
 #include <iterator>
 #include <memory>
 #include <set>
@@ -93,6 +94,9 @@ class WorldEngine final : public TestEngine {
   ErrorOr<void> AddFault(Fault fault, bool at_once) override {
     // The service adds the earlier occurrences to its own faults.
     if (fault.nth > 0 && RowOf(fault.kind).OfHost()) fault.nth += OccurredInWorld(fault);
+    // The short horizon of the real corosync must not end the wait for a delayed reply.
+    if (HasCorosync() && fault.kind != FaultKind::kHostClockJump)
+      TheScheduler().until += std::min(fault.delay_ns, kNever - TheScheduler().until);
     return preload::AddFault(fault, at_once);
   }
   void WithholdFaultsIf(Injector::Filter withholds) override {

@@ -118,6 +118,19 @@ void PrintEndOfDaemon(const Node& node, bool with_log) {
   if (with_log) ShowLog(node.index());
 }
 
+bool WasKilledByClient(const Node& node) {
+  const OnNode there(node.index());
+  std::ifstream file(kLog);
+  bool was_killed = false;
+  for (std::string line; std::getline(file, line);) {
+    // The log also has the lines of earlier processes.
+    if (line.find("Corosync Cluster Engine ") != line.npos && line.find("starting up") != line.npos)
+      was_killed = false;
+    was_killed = was_killed || line.find("Killed by node") != line.npos;
+  }
+  return was_killed;
+}
+
 int ServeCorosync(int ready, int input) {
   prctl(PR_SET_NAME, "cmapsim-corosync");
   CorosyncClient client;

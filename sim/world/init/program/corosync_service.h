@@ -15,6 +15,9 @@ inline namespace init {
 void StartDaemon(Node& node);
 // Prints how the daemon of a node has ended, and with `with_log` the last lines of its log.
 void PrintEndOfDaemon(const Node& node, bool with_log);
+// Whether the daemon has exited for corosync_cfg_kill_node. Only its log shows that, because the
+// exit status is that of any fatal error.
+[[nodiscard]] bool WasKilledByClient(const Node& node);
 
 // Starts the daemons and runs the plan. `ready` is as for AwaitPlan, `input` as for ServiceTrace.
 // Returns an exit status only if the daemons do not get ready, after printing why.

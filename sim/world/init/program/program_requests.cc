@@ -74,10 +74,25 @@ void ProgramSteps::AnswerRequest(int64_t number, const std::vector<Step>& steps,
   if (number == server::kAsksForMessages) return group_peers_.Ask(step, nullptr, reply);
   if (IsOfGroupPeer(step.op)) return AskGroupPeer(step, reply);
   if (ChangesMembership(step) && !IsStopped(first_)) return ChangeMembershipAndReply(steps, reply);
-  reply(AnswerAtOnce(number, step));
+  const bool starts = step.op == Op::kService && !first_.corosync().running();
+  const bool may_remove_node = step.op == Op::kReload && !step.deleted.empty();
+  const std::string answer = AnswerAtOnce(number, step);
+  if (answer != "CS_OK" || nodes_.size() == 1 || !IsActive(first_) || !(starts || may_remove_node))
+    return reply(answer);
+  AfterMemberships(starts, [=](bool /*has_formed*/) { reply(answer); });
 }
 
 // Another thread waits, so that further changes at this moment are part of the same transition.
+void ProgramSteps::AfterMemberships(bool has_started_node, std::function<void(bool)> then) {
+  ++awaited_changes_;
+  std::thread([this, has_started_node, then = std::move(then)] {
+    const bool has_formed = AwaitMemberships(nodes_, unconnected_);
+    if (has_formed && has_started_node && IsActive(first_)) AwaitSecondHeartbeat(unconnected_);
+    --awaited_changes_;
+    then(has_formed);
+  }).detach();
+}
+
 void ProgramSteps::ChangeMembershipAndReply(const std::vector<Step>& steps, const Reply& reply) {
   std::vector<const Node*> started;
   for (const Step& step : steps) {
@@ -85,16 +100,12 @@ void ProgramSteps::ChangeMembershipAndReply(const std::vector<Step>& steps, cons
     ChangeMembership(step);
     if (StartsNode(step)) started.push_back(FindNode(step.node));
   }
-  ++awaited_changes_;
-  std::thread([this, started, reply] {
-    const bool has_formed = AwaitMemberships(nodes_, unconnected_);
-    if (has_formed && !started.empty() && IsActive(first_)) AwaitSecondHeartbeat(unconnected_);
+  AfterMemberships(!started.empty(), [started, reply](bool has_formed) {
     const auto has_ended = [](const Node* node) { return HasEndedByItself(*node); };
-    --awaited_changes_;
     reply(std::ranges::any_of(started, has_ended) ? "the node's daemon has exited after its start"
           : has_formed                            ? "CS_OK"
                        : "the memberships have not formed after " + FormatDuration(kLongestChange));
-  }).detach();
+  });
 }
 
 std::string ProgramSteps::AnswerAtOnce(int64_t number, const Step& step) {

@@ -205,6 +205,7 @@ void ProgramSteps::ReapDaemons() {
 // Only a crash is noted as a failure: the program itself may have caused a clean exit or a SIGKILL.
 void ProgramSteps::NoteEnd(const Node& node) {
   const int status = node.corosync().status();
+  if (WIFEXITED(status) && WasKilledByClient(node)) return;
   const bool crashed = WIFSIGNALED(status) ? WTERMSIG(status) != SIGKILL : WEXITSTATUS(status) != 0;
   PrintEndOfDaemon(node, crashed);
   if (!crashed) return;

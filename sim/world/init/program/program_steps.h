@@ -63,6 +63,8 @@ class ProgramSteps {
   // `reply` is called once, perhaps later or by another thread.
   void AnswerRequest(int64_t number, const std::vector<Step>& steps, const Reply& reply);
   void ChangeMembershipAndReply(const std::vector<Step>& steps, const Reply& reply);
+  // Calls `then` in another thread, with whether the memberships have formed in time.
+  void AfterMemberships(bool has_started_node, std::function<void(bool)> then);
   [[nodiscard]] std::string AnswerAtOnce(int64_t number, const Step& step);
 
   // The peers run in a thread of their own, because their requests block on a stopped daemon.
