@@ -1,8 +1,11 @@
 #include "clients.h"
 
+#include <corosync/cpg.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 const struct client* client_named(const char* name) {
   const struct client* const lists[] = {correct_clients, faulty_clients};
@@ -46,4 +49,35 @@ bool connect_with_event(cmap_handle_t* handle, int* fd, bool* is_notified) {
   }
   cmap_finalize(*handle);
   return false;
+}
+
+struct sender {
+  cpg_handle_t handle;
+  pthread_mutex_t* lock; /* may be null */
+};
+
+static void* send_long_message(void* given) {
+  static char bytes[1100000];
+  const struct sender* const sender = given;
+  const struct iovec message = {bytes, sizeof bytes};
+  if (sender->lock != NULL) pthread_mutex_lock(sender->lock);
+  cpg_mcast_joined(sender->handle, CPG_TYPE_AGREED, &message, 1);
+  if (sender->lock != NULL) pthread_mutex_unlock(sender->lock);
+  return NULL;
+}
+
+int send_in_two_threads(bool takes_lock) {
+  static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+  const struct cpg_name group = {.length = 4, .value = "long"};
+  struct sender sender = {.lock = takes_lock ? &lock : NULL};
+  pthread_t thread;
+  if (cpg_initialize(&sender.handle, NULL) != CS_OK) return give_up("cannot connect");
+  const bool is_ready = cpg_join(sender.handle, &group) == CS_OK && sleep(1) == 0 &&
+                        pthread_create(&thread, NULL, send_long_message, &sender) == 0;
+  if (is_ready) {
+    send_long_message(&sender);
+    pthread_join(thread, NULL);
+  }
+  cpg_finalize(sender.handle);
+  return is_ready ? 0 : give_up("cannot send");
 }

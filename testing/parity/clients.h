@@ -26,6 +26,9 @@ bool can_read(void);
 /* Connects, adds a tracker and changes its key, so that an event is pending. Its callback sets
  * *is_notified. After an error it returns false, and has disconnected. */
 bool connect_with_event(cmap_handle_t* handle, int* fd, bool* is_notified);
+/* Two threads each send a message on one CPG handle. The messages are fragmented, so each call
+ * waits for corosync. */
+int send_in_two_threads(bool takes_lock);
 
 /* It is inlined, so a stack must take its file and line from the debugging information. */
 __attribute__((always_inline)) static inline int first_of(const volatile int* numbers) {

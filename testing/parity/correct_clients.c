@@ -147,6 +147,11 @@ static int sends_burst(void) {
   return result == CS_OK ? 0 : give_up("cannot send");
 }
 
+static int sends_under_lock(void) {
+  const int status = reads();
+  return send_in_two_threads(/*takes_lock=*/true) | status;
+}
+
 static void* lock_and_end(void* mutex) {
   pthread_mutex_lock(mutex);
   return NULL;
@@ -233,6 +238,7 @@ const struct client correct_clients[] = {
     CLIENT(dispatches_in_thread),
     CLIENT(has_large_stack),
     CLIENT(sends_burst),
+    CLIENT(sends_under_lock),
     CLIENT(recovers_robust_mutex),
     CLIENT(locks_recursively),
     CLIENT(finalizes_twice),

@@ -19,6 +19,26 @@ static int crashes_in_header(void) {
   return can_read() ? 0 : first_of(numbers);
 }
 
+static int sends_without_lock(void) { return can_read() ? 0 : send_in_two_threads(false); }
+
+static volatile sig_atomic_t g_has_sigterm;
+static void on_sigterm(int number) { g_has_sigterm = 1; }
+
+static int stops_listening(void) {
+  struct pollfd events = {.events = POLLIN};
+  cmap_handle_t handle = 0;
+  bool is_notified = false;
+  signal(SIGTERM, on_sigterm);
+  const bool has_read = can_read();
+  if (!connect_with_event(&handle, &events.fd, &is_notified)) return give_up("cannot track");
+  while (!has_read && !is_notified) sleep(3000); /* only a dispatch could end this loop */
+  while (!g_has_sigterm) {
+    if (poll(&events, 1, -1) > 0 && cmap_dispatch(handle, CS_DISPATCH_ALL) != CS_OK) break;
+  }
+  cmap_finalize(handle);
+  return g_has_sigterm ? 0 : give_up("cannot dispatch");
+}
+
 static int leaks_connection(void) {
   cmap_handle_t handle = 0;
   uint32_t version = 0;
@@ -217,6 +237,8 @@ __attribute__((no_sanitize("undefined"))) static int trusts_malloc(void) {
 }
 
 const struct client faulty_clients[] = {
+    CLIENT(sends_without_lock),
+    CLIENT(stops_listening),
     CLIENT(crashes_in_header),
     CLIENT(leaks_connection),
     CLIENT(forgets_fclose),

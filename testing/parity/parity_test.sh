@@ -71,8 +71,8 @@ declare -A statuses_of=([pass]=0 [pass-in-world]=0 [refused]=2)
 declare -A words_of=(
   [pass]='' [pass-in-world]='the case ran in a world' [refused]='' [leak]='leak'
   [misuse]='used after finalize'
-  [crash]='SIGSEGV|SIGABRT|Sanitizer: (SEGV|stack-overflow)'
-  [hang]='[Dd]eadlock|stall|until after|finding: (hang|never ends)'
+  [crash]='SIGSEGV|SIGABRT|Sanitizer: (SEGV|stack-overflow)|cmapsim: concurrent multicast'
+  [hang]='[Dd]eadlock|stall|until after|finding: (hang|never ends)|stopped listening|no end after signal'
   [report]='runtime error: |AddressSanitizer'
 )
 

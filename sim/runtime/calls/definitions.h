@@ -38,6 +38,7 @@ inline constexpr const WrappedFunction& kWrapped = kWrappedFunctions[static_cast
   if (CallLine line(binding, '>', call.number, library); line)
     inputs(line.Word(call.function.word));
   if (call.is_of_client) wrap_callbacks(call);
+  const OnlySender sender(binding, call);
   binding.EnterLibrary(call);
   const auto saved = binding.BeforeLibrary(call);
   const cs_error_t result = call.injected != 0 ? call.injected : real();

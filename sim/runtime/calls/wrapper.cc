@@ -1,7 +1,11 @@
 #include "sim/runtime/calls/wrapper.h"
 
+#include <unistd.h>
+
 #include <cerrno>
 #include <cstddef>
+#include <cstdio>
+#include <cstdlib>
 
 namespace cmapsim {
 inline namespace runtime {
@@ -37,6 +41,20 @@ CallLine& CallLine::Handle(HandleKind kind, uint64_t value) {
   if (is_new) at->second = wrapper_.NumberHandle(kind, static_cast<int64_t>(numbers.size()));
   text_->Named(WordsFor(kind).field, WordsFor(kind).prefix, at->second);
   return *this;
+}
+
+void OnlySender::Enter(uint64_t connection) {
+  const HarnessScope harness;
+  const RunningCall* const other = std::exchange(wrapper_->senders_[connection], &t_running_call);
+  if (other == nullptr || other == &t_running_call) return;
+  dprintf(STDERR_FILENO, "cmapsim: %s\n", kConcurrentMulticast);
+  std::abort();
+}
+
+void OnlySender::Leave(CallWrapper& wrapper) {
+  for (auto& [connection, sender] : wrapper.senders_) {
+    if (sender == &t_running_call) sender = nullptr;
+  }
 }
 
 void CallWrapper::Begin(LibraryCall& call) {
@@ -78,6 +96,7 @@ void CallWrapper::End(const LibraryCall& call) {
 void CallWrapper::BeforeJump(uintptr_t stack) {
   if (t_running_call.function == nullptr || stack < t_running_call.frame) return;
   const WrappedFunction& function = *std::exchange(t_running_call, {}).function;
+  if (function.id == kMulticastFunction) OnlySender::Leave(TheCallWrapper());
   if (InClient()) TheCallWrapper().OnJumpOutOf(function);
 }
 
@@ -105,6 +124,7 @@ void CallWrapper::Reset() {
   numbers_ = {};
   callbacks_.clear();
   callbacks_by_connection_.clear();
+  senders_.clear();
 }
 
 }  // namespace runtime

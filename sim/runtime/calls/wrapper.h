@@ -141,6 +141,34 @@ class CallLine {
   const HarnessScope harness_;
 };
 
+inline constexpr LibraryFunction kMulticastFunction = *FindLibraryFunction("cpg_mcast_joined");
+inline constexpr char kConcurrentMulticast[] =
+    "concurrent multicast: two threads are inside cpg_mcast_joined on one handle, which corrupts "
+    "or loses messages; protect the call with a lock";
+
+// Aborts the process if another thread is inside cpg_mcast_joined on the same handle. libqb's ring
+// of requests allows only one writer. For other calls it does nothing.
+class OnlySender {
+ public:
+  OnlySender(CallWrapper& wrapper, const LibraryCall& call)
+      : wrapper_(call.function.id == kMulticastFunction && call.is_of_client ? &wrapper : nullptr) {
+    if (wrapper_ != nullptr) Enter(call.arguments.connection);
+  }
+  ~OnlySender() {
+    if (wrapper_ != nullptr) Leave(*wrapper_);
+  }
+  OnlySender(const OnlySender&) = delete;
+  OnlySender& operator=(const OnlySender&) = delete;
+
+  // The current thread is no longer in such a call.
+  static void Leave(CallWrapper& wrapper);
+
+ private:
+  void Enter(uint64_t connection);
+
+  CallWrapper* const wrapper_;
+};
+
 class CallWrapper {
  public:
   // The phases of a call, in their order (definitions.h).
@@ -207,12 +235,15 @@ class CallWrapper {
 
  private:
   friend CallLine;
+  friend OnlySender;
 
   const bool gets_inner_calls_;
   HandleRecord handles_;
   std::array<std::map<std::pair<ClientLibrary, uint64_t>, int64_t>, kHandleWords.size()> numbers_;
   std::forward_list<ClientCallback> callbacks_;
   std::map<HandleId, ConnectionCallbacks> callbacks_by_connection_;
+  // By connection, t_running_call of the thread that is inside cpg_mcast_joined, or null.
+  std::map<uint64_t, const RunningCall*> senders_;
 };
 
 // Each binding defines this for its own shared library.
