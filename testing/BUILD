@@ -134,6 +134,7 @@ filegroup(
     ("cc_node_test", "large"),
     ("cc_peers_test", "large"),
     ("cc_real_run_test", "large"),
+    ("cc_roles_test", "large"),
     ("cc_services_test", "large"),
     ("cc_status_test", "large"),
     ("cc_test", "large"),

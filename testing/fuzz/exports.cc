@@ -19,6 +19,7 @@
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/memory/library_memory.h"
 #include "testing/fuzz/output.h"
+#include "testing/fuzz/program/compared_sizes.h"
 #include "testing/fuzz/program/compared_words.h"
 #include "testing/fuzz/program/fresh_process.h"
 #include "testing/fuzz/program/program.h"
@@ -69,11 +70,6 @@ void CheckTypeAsHarness(void* data, void* object, void* hash) {
   check(data, object, hash);
 }
 
-bool ConnectsToOtherService(const LoadedFile& file) {
-  return file.HasImportWithPrefix("corosync_cfg_") || file.HasImportWithPrefix("cpg_") ||
-         file.HasImportWithPrefix("quorum_") || file.HasImportWithPrefix("votequorum_");
-}
-
 void RegisterVerdictAtExit() {
   static const pid_t searching = getpid();
   on_exit(
@@ -86,7 +82,6 @@ void RegisterVerdictAtExit() {
 // The C library passes the program's arguments.
 [[gnu::constructor]] void AdoptProcess(int argc, char** argv) {
   const std::vector<LoadedFile> files = LoadedFile::All();
-  if (std::ranges::any_of(files, &ConnectsToOtherService)) MarkOtherServicesUsed();
   if (!AdoptProgram(files)) return;
   if (dlsym(RTLD_NEXT, "poll") == nullptr)
     Refuse(
@@ -202,7 +197,7 @@ size_t cmapsim_fuzz_mutate_1(uint8_t* data, size_t size, size_t most, unsigned s
   }
   return g_mutated_size.emplace(MutateAcrossRestarts({data, most}, size, [&] {
     return Mutate(*fuzzer->decoder(), {data, most}, size, seed, mutate_bytes, TheInputUse(),
-                  ComparedWords());
+                  {ComparedWords(), ComparedSizes()});
   }));
 }
 

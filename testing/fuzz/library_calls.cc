@@ -45,9 +45,8 @@ void RecordCallAsEvidence(Op op, const CallArguments& arguments, cs_error_t resu
   const bool counts = EffectOf(op) == OpEffect::kCounts;
   tested.calls.set(Fnv(reads ? key : "", Fnv(OpName(op))) % tested.calls.size());
   if (MakesConnection(op) && result == CS_OK) {
-    tested.has_connected = true;
-    if (RunningInput::purpose() != RunPurpose::kTrial) TheEvidence().has_connected = true;
-    LearnConnection();
+    RunningInput::Current()->RecordConnection();
+    LearnConnection(ClientLibrary::kCmap);
   }
   if (op == Op::kIterInit) LearnPrefix(key == nullptr ? "" : key);
   if (op == Op::kTrackAdd && result == CS_OK) RecordTrackedKeys(key, arguments.mask);
@@ -69,9 +68,7 @@ class FuzzWrapper final : public HostedWrapper {
   static bool BeforeLibrary(const LibraryCall& call) {
     RecordWhetherCallerHasCounters(call.return_address);
     const Op op = *call.function.op;
-    if (op != Op::kFinalize && op != Op::kTrackDelete)
-      ++RunningInput::Current()->tested().call_count;
-    RunningInput::Current()->RecordUseOfLibcmap();
+    RunningInput::Current()->RecordCall(op == Op::kFinalize || op == Op::kTrackDelete);
     // No other thread may run during cmap_initialize. After a failed set-up libqb closes its socket
     // twice, and another thread could have got that descriptor's number in between.
     bool& keeps_turn = g_host->tasks().current().keeps_turn;
@@ -90,8 +87,7 @@ class FuzzWrapper final : public HostedWrapper {
   void OnCallback(const ClientCallback& callback, const char* key) override {
     const HarnessScope harness;
     if (key != nullptr) SearchSummary::Get().MarkKeySeen(key);
-    RunningInput::Current()->tested().has_called_back = true;
-    RunningInput::Current()->RecordUseOfLibcmap();
+    RunningInput::Current()->RecordCallback();
     RecordCallbackReached(callback.function());
   }
   void OnJumpOutOf(const WrappedFunction& function) override {

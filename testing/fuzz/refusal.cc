@@ -22,7 +22,6 @@ inline namespace fuzz {
 namespace {
 
 void (*g_on_refusal)(std::string_view) = nullptr;
-constinit bool g_needs_corosync = false;
 
 // AFL++ discards a target's output, and takes any exit for the end of an ordinary input. So this
 // function writes the message to AFL++'s own standard error, and kills the fork server. That server
@@ -85,15 +84,11 @@ void WatchSystemCallsOrWarn() {
       "the real system");
 }
 
-void MarkOtherServicesUsed() { g_needs_corosync = true; }
-
-// A world needs the real corosync for the other services, and for a daemon that has left the
-// foreground.
+// A sweep follows a daemon that has left the foreground only with the real corosync.
 std::string SuggestedFuzzCommand() {
   const bool is_child =
       g_host != nullptr && g_host->pretended().count(Pretence::kContinuedAsChild) > 0;
-  return is_child || g_needs_corosync ? "`cmapsim fuzz --corosync -- PROGRAM`"
-                                      : "`cmapsim fuzz -- PROGRAM`";
+  return is_child ? "`cmapsim fuzz --corosync -- PROGRAM`" : "`cmapsim fuzz -- PROGRAM`";
 }
 
 void RefuseCall(std::string_view lacking) {

@@ -16,8 +16,6 @@ void OnRefusal(void (*note)(std::string_view problem));
 
 // Watches the system calls of this thread, or says once that it cannot.
 void WatchSystemCallsOrWarn();
-// The program imports a function of cfg, CPG, quorum or votequorum.
-void MarkOtherServicesUsed();
 // The command that fuzzes a plain build of this program, in backquotes.
 [[nodiscard]] std::string SuggestedFuzzCommand();
 // Refuses what the client needs and may not have, and shows the client's stack.

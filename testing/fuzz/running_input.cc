@@ -8,6 +8,7 @@
 #include "sim/runtime/calls/traced_handles.h"
 #include "sim/runtime/report/failure_report.h"
 #include "sim/service/cmap/rules.h"
+#include "testing/fuzz/inputs/peer_steps.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/search/input_use.h"
 #include "testing/fuzz/search/search_summary.h"
@@ -34,7 +35,9 @@ bool RunningInput::BeginRun(std::span<const uint8_t> bytes) {
   suspended_ = 0;
   last_effect_ns_ = 0;
   later_steps_.clear();
+  later_faults_.clear();
   beyond_plan_.clear();
+  advice_.clear();
   tested_ = {};
   has_returned_ = has_reported_ = false;
   ++number_;
@@ -82,6 +85,11 @@ void RunningInput::RecordKeyRead(std::string_view key) const {
     summary.RecordUnlistedKey(key);
 }
 
+void RunningInput::RecordConnection() {
+  tested_.has_connected = true;
+  if (purpose_ != RunPurpose::kTrial) TheEvidence().has_connected = true;
+}
+
 void RunningInput::RecordFactOutsidePlan(std::string_view fact) {
   if (std::ranges::count(beyond_plan_, fact) == 0) beyond_plan_.emplace_back(fact);
 }
@@ -115,16 +123,23 @@ Step& RunningInput::AddLaterStep(Op op) {
   return step;
 }
 
+void RunningInput::DropLaterEventsFrom(Nanos from_ns) {
+  std::erase_if(later_steps_, [=](const Step& step) { return *step.after_ns >= from_ns; });
+  std::erase_if(later_faults_, [=](const auto& each) { return each.first >= from_ns; });
+}
+
 Plan RunningInput::PlanSoFar() const {
   Plan plan = plan_;
   decoder_->SetFirstKeys(extras_.first_keys, plan);
   plan.steps.insert(plan.steps.end(), later_steps_.begin(), later_steps_.end());
   std::erase_if(plan.steps, [this](const Step& step) { return *step.after_ns > host_.Now(); });
   if (format_ != InputFormat::kFormat1) std::ranges::stable_sort(plan.steps, {}, &Step::after_ns);
+  plan.steps = WithStepsOfPeers(std::move(plan.steps));
   plan.faults.clear();
   for (size_t i = 0; i < faults_.size(); ++i) {
     if (host_.injector().injections()[i] > 0) plan.faults.push_back(faults_[i]);
   }
+  for (const auto& [at_ns, fault] : later_faults_) plan.faults.push_back(fault);
   return plan;
 }
 
@@ -151,7 +166,7 @@ void RunningInput::Report(std::string_view finding, Stacks stacks, FindingOrigin
        .input_with_header = TheInputUse().is_replay
                                 ? ""
                                 : FormatHeader(header).append(actions.begin(), actions.end())});
-  text += "\n" + FailureReport(trace_.text(), PlanSoFar(), beyond_plan_);
+  text += "\n" + FailureReport(trace_.text(), PlanSoFar(), beyond_plan_) + advice_;
   std::fputs(("\ncmapsim: " + text + "\n").c_str(), stderr);
   host_.pretended().Print(stderr);
 }

@@ -11,6 +11,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/host/machine/virtual_host.h"
@@ -81,15 +82,25 @@ class RunningInput {
 
   // The client asks for the value of this key.
   void RecordKeyRead(std::string_view key) const;
-  // The client calls libcmap, or gets a callback.
-  void RecordUseOfLibcmap() { tested_.earlier_helpers = CountIdleHelpers(); }
-  // Whether the client has started a command or a child since the last RecordUseOfLibcmap. Such a
+  // The client calls a function of corosync's libraries.
+  void RecordCall(bool only_cleans_up) {
+    if (!only_cleans_up) ++tested_.call_count;
+    tested_.earlier_helpers = CountIdleHelpers();
+  }
+  void RecordCallback() {
+    ++tested_.callback_count;
+    tested_.earlier_helpers = CountIdleHelpers();
+  }
+  void RecordConnection();
+  // Whether the client has started a command or a child since its last call or callback. Such a
   // helper runs no code in a fuzzer.
   [[nodiscard]] bool HasStartedHelper() const {
     return CountIdleHelpers() > tested_.earlier_helpers;
   }
   // Something has happened that a plan cannot say. A report names it once.
   void RecordFactOutsidePlan(std::string_view fact);
+  // A report ends with this sentence.
+  void SetAdvice(std::string advice) { advice_ = std::move(advice); }
   // Whether `run` of a fuzz target has returned.
   [[nodiscard]] bool has_returned() const { return has_returned_; }
 
@@ -107,6 +118,10 @@ class RunningInput {
   [[nodiscard]] Nanos EndOfPlan() const;
   // Adds a step that is due now. The caller completes it, and carries it out.
   Step& AddLaterStep(Op op);
+  // Adds a fault that has just been injected, for the plan of a report.
+  void AddLaterFault(const Fault& fault) { later_faults_.emplace_back(host_.Now(), fault); }
+  // Leaves the later steps and faults from this time on out of a report.
+  void DropLaterEventsFrom(Nanos from_ns);
 
   // Prints what was found, the end of the trace and the plan, at most once for an input.
   void Report(std::string_view finding, Stacks stacks = Stacks::kNone, FindingOrigin origin = {});
@@ -141,7 +156,9 @@ class RunningInput {
   int suspended_ = 0;
   Nanos last_effect_ns_ = 0;
   std::vector<Step> later_steps_;
+  std::vector<std::pair<Nanos, Fault>> later_faults_;
   std::vector<std::string> beyond_plan_;
+  std::string advice_;
   TestedByInput tested_;
   const void* caller_of_run_ = nullptr;  // its frame
   bool is_running_ = false;

@@ -38,7 +38,7 @@ for way in loop-sleeps loop-with-timer loop-with-thread; do
   fuzz 0 children 100 -- $way
 done
 fuzz 0 children 0 -- dumps
-says 'note: both the parent and the child call libcmap after a fork'
+says 'note: both the parent and the child call corosync after a fork'
 for way in command exit-code; do
   CMAPSIM_FUZZ_FAULTS=delays fuzz 2 children 500 -- $way
   says 'of the inputs aborted after'

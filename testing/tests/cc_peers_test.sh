@@ -28,9 +28,9 @@ finds() {
 }
 finds 1 never-regains '!has_lost_it'
 finds 1 one-leaves 'left_count <= 1'
-finds 1 no-retry 'corosync refused'
+finds 1 no-retry '{fault: libcmap.call.error'
 finds 1 named-sender 'violated: node == g_own'
-finds 77 no-peers 'sent a copy of 16 bytes'
+finds 77 no-peers '{op: say'
 finds 77 leak 'unreachable memory blocks'
 finds 1 long-write 'WRITE of size 1'
 finds 1 short-message heap-buffer-overflow

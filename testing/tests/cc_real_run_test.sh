@@ -15,11 +15,11 @@ test_case 'the options of a search end a program that is no fuzzer before its ma
 for option in -runs=10 -max_total_time=1; do
   ends 2 ./linked -seed=1 $option
   prints_just ''
-  says "was given $option, but it is not a working fuzzer: it calls libcmap only through ./libplain.so, which was not built with cmapsim-cc"
+  says "was given $option, but it is not a working fuzzer: it calls corosync only through ./libplain.so, which was not built with cmapsim-cc"
 done
 ends 2 ./loads ./libplugin.so -runs=10
 prints_just ''
-says 'If a plug-in calls libcmap'
+says 'If a plug-in calls corosync'
 
 test_case 'without such options, it runs until it connects'
 ends 3 ./loads ./missing.so -- -runs=10
@@ -36,7 +36,9 @@ done <<'END'
 END
 
 test_case "the guard covers each of corosync's services"
-cmapsim-cc -o connects "$from/connects.c" -lcpg -lquorum -lvotequorum -lcfg || exit 1
+gcc -shared -fPIC -Dmain=connects -o libconnects.so "$from/connects.c" -lcpg -lquorum -lvotequorum -lcfg &&
+  cmapsim-cc -o connects -x c - -x none ./libconnects.so <<<'int connects(int, char**);
+    int main(int count, char** words) { return connects(count, words); }' || exit 1
 for service in cpg quorum votequorum cfg; do
   # This is not a world, but a sandbox that would stop the connection if the guard did not.
   run 2 --env=CMAPSIM_TESTS=1 -- env -u LD_PRELOAD ./connects "$service"

@@ -73,7 +73,7 @@ fuzz 0 habits 10 -- loads-twice ./libreloaded.so
 fuzz 2 habits 10 -- reloads ./libcounted.so
 says "cannot rerun the module's constructors"
 fuzz 0 habits 10 -- loads ./libblind.so
-says 'libblind.so calls libcmap but has no coverage instrumentation'
+says 'libblind.so calls corosync but has no coverage instrumentation'
 fuzz 2 habits 10 -- loads ./libeager.so
 says 'note: the program loaded ./libeager.so with dlopen'
 says 'A later one exited with status 5'
@@ -107,14 +107,14 @@ says "The client's stack"
 gcc -O2 -c "$from/habits.c" || exit 1
 cmapsim-cc -o blind habits.o "$from/module.c" -lcmap || exit 1
 fuzz 2 blind 10 -- none
-says 'cmapsim: the code that calls libcmap has no coverage instrumentation'
+says 'cmapsim: the code that calls corosync has no coverage instrumentation'
 cmapsim-cc -O2 -fno-asynchronous-unwind-tables -shared -fPIC -DTHIN -o libthin.so "$from/module.c" -lcmap || exit 1
 cmapsim-cc -o thin ./libthin.so -x c - <<<'int module_connect(long*); int main() { long h; module_connect(&h); }' || exit 1
 fuzz 0 thin 10
 gcc -fno-asynchronous-unwind-tables -DLIBRARY -c "$from/indirect.c" || exit 1
 cmapsim-cc -DLINKED -o no_tables "$from/indirect.c" indirect.o -lcmap || exit 1
 fuzz 2 no_tables 10
-says 'cmapsim: the code that calls libcmap has no coverage instrumentation'
+says 'cmapsim: the code that calls corosync has no coverage instrumentation'
 cmapsim-cc -o mixed indirect.o -lcmap -include corosync/cmap.h -x c - \
   <<<'int library_connect(); int main() { cmap_handle_t h; cmap_initialize(&h); library_connect(); }' || exit 1
 fuzz 0 mixed 10

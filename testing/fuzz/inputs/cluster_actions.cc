@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstring>
 #include <string_view>
 
@@ -26,19 +27,43 @@ constexpr auto kClusterVerbRows = [] {
       {kEditedCopy, kCpg, CMAPSIM_MESSAGES, true, true},
       {kOwnMessage, kCpg, CMAPSIM_MESSAGES, true, true},
       {kEdit, kCpg, CMAPSIM_MESSAGES, false, true},
+      {kShape, nullptr, 0, false, false},
+      {kAllJoin, kCpg, 0, true, false},
+      {kResize, kCpg, CMAPSIM_MESSAGES, false, false},
   });
 }();
 
-// The lower five bits of a verb's byte are the index into this table, after the reserved ones.
-constexpr size_t kReservedVerbs = 10;
+// The lower five bits of a verb's byte are the index into this table. Nothing: it is reserved.
 constexpr auto kVerbsOfBytes = [] {
   using enum ClusterVerb;
-  return std::array<ClusterVerb, 32 - kReservedVerbs>{
-      kNodeFails,  kNodeFails,  kPartition, kNodeReturns, kMerge,      kMerge,
-      kNodeFlaps,  kPeerJoins,  kPeerJoins, kPeerJoins,   kPeerLeaves, kRefusals,
-      kRefusals,   kShutdown,   kCopy,      kEditedCopy,  kEditedCopy, kEditedCopy,
-      kEditedCopy, kOwnMessage, kEdit,      kEdit};
+  return std::array<std::optional<ClusterVerb>, 32>{
+      kShape,       kShape,       kShape,       kAllJoin,   kAllJoin,    kResize,     std::nullopt,
+      std::nullopt, std::nullopt, std::nullopt, kNodeFails, kNodeFails,  kPartition,  kNodeReturns,
+      kMerge,       kMerge,       kNodeFlaps,   kPeerJoins, kPeerJoins,  kPeerJoins,  kPeerLeaves,
+      kRefusals,    kRefusals,    kShutdown,    kCopy,      kEditedCopy, kEditedCopy, kEditedCopy,
+      kEditedCopy,  kOwnMessage,  kEdit,        kEdit};
 }();
+
+// Whether the message has the number as an integer of any width and byte order, or as text.
+bool ContainsNumber(std::string_view message, uint32_t number) {
+  std::string bytes;
+  for (uint32_t rest = number; rest != 0; rest >>= 8) bytes += static_cast<char>(rest);
+  std::array<char, 8> digits;
+  const std::string hex(digits.data(), std::to_chars(digits.begin(), digits.end(), number, 16).ptr);
+  std::string upper_hex = hex;
+  for (char& digit : upper_hex) digit = digit >= 'a' ? static_cast<char>(digit - 'a' + 'A') : digit;
+  const std::array forms = {bytes, std::string(bytes.rbegin(), bytes.rend()),
+                            std::to_string(number), hex, upper_hex};
+  return std::ranges::any_of(forms,
+                             [=](const auto& form) { return message.find(form) != message.npos; });
+}
+
+bool Identifies(std::string_view message, const MessageSender& sender) {
+  const std::string_view name =
+      std::string_view(sender.node_name).substr(0, sender.node_name.find('.'));
+  return ContainsNumber(message, sender.node) || ContainsNumber(message, sender.pid) ||
+         (!name.empty() && message.find(name) != message.npos);
+}
 
 // Replaces the aligned words with that value, in either byte order, that the bits of `mask` select.
 void ReplaceWords(uint32_t old_word, uint32_t new_word, uint64_t mask, std::string& message) {
@@ -86,9 +111,26 @@ bool ClusterVerbRow::AppliesTo(const UsedServices& used) const {
   return service == nullptr ? used.any() : used.*service;
 }
 
-const ClusterVerbRow* RowOfVerbByte(uint8_t byte) {
-  if (byte % 32 < kReservedVerbs) return nullptr;
-  return &kClusterVerbRows[static_cast<size_t>(kVerbsOfBytes[byte % 32 - kReservedVerbs])];
+const ClusterVerbRow* RowOfVerbByte(uint8_t byte, InputFormat format) {
+  const std::optional<ClusterVerb> verb = kVerbsOfBytes[byte % kVerbsOfBytes.size()];
+  if (!verb || (*verb >= ClusterVerb::kShape && format < InputFormat::kFormat4)) return nullptr;
+  return &kClusterVerbRows[static_cast<size_t>(*verb)];
+}
+
+uint8_t ByteOfVerb(ClusterVerb verb) {
+  return static_cast<uint8_t>(std::ranges::find(kVerbsOfBytes, verb) - kVerbsOfBytes.begin());
+}
+
+// Most clusters are small, because large ones slow the search down. corosync supports 32 nodes.
+ClusterShape ShapeOf(const ClusterAction& action) {
+  constexpr std::array<uint32_t, 32> kSizes = {3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 2, 2, 2,  2,
+                                               2, 2, 4, 4, 4, 4, 5, 5, 5, 5, 6, 7, 8, 9, 16, 32};
+  // corosync generates an id from the IPv4 address, and can clear its highest bit.
+  constexpr uint32_t kAddress = 0xc0a86401;  // 192.168.100.1
+  constexpr std::array<uint32_t, 4> kFirstIds = {1, 1, kAddress, kAddress & INT32_MAX};
+  return {.nodes = kSizes[action.choice % kSizes.size()],
+          .first_id = kFirstIds[action.group % kFirstIds.size()],
+          .local_place = action.node};
 }
 
 uint32_t ClusterSizeFor(const ClusterAction& action) {
@@ -114,6 +156,7 @@ std::optional<PeerMessage> ComposeMessage(const ClusterAction& action,
     message = *original;
   }
   for (const MessageEdit& edit : edits) {
+    if (edit.size) message.resize(*edit.size);
     if (edit.ids != 0) {
       ReplaceWords(program.node, peer.node, edit.ids, message);
       ReplaceWords(program.pid, peer.pid, UINT64_MAX, message);
@@ -121,8 +164,9 @@ std::optional<PeerMessage> ComposeMessage(const ClusterAction& action,
     }
     EditBytes(edit, message);
   }
-  const bool is_exact_copy = original != nullptr && message == *original;
-  return PeerMessage{std::move(message), is_exact_copy};
+  const bool is_faithful =
+      original != nullptr && message == *original && !Identifies(message, program);
+  return PeerMessage{std::move(message), is_faithful};
 }
 
 }  // namespace fuzz

@@ -1,4 +1,5 @@
-// The actions of format 3 on the cluster around a program (input.h). These follow the first byte:
+// The actions on the cluster around a program, from format 3 on (input.h). These follow the first
+// byte:
 //
 //   1 byte    the verb
 //   3 bytes   the fields `node`, `group` and `choice`
@@ -10,7 +11,7 @@
 //   ...       the bytes of the edit, or of a whole message
 //
 // Some verbs are reserved, and have only such a length and bytes. They have no effect, and the
-// mutator never writes them, so new actions can use them without changing a stored input.
+// mutator never writes them. Format 4 gives most of them a meaning.
 //
 // The fields select among the nodes, groups and messages that exist when the action is due. So a
 // plan cannot express these actions, and services/cluster_events.h carries them out.
@@ -25,6 +26,7 @@
 
 #include "sim/core/time.h"
 #include "testing/fuzz/inputs/fuzz_target.h"
+#include "testing/fuzz/inputs/key_changes.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -43,6 +45,10 @@ enum class ClusterVerb : uint8_t {
   kEditedCopy,
   kOwnMessage,  // `choice` selects a size to which zeros pad it
   kEdit,        // one more edit of the last message
+  // Format 4 adds these.
+  kShape,    // the cluster in which the program starts: see ShapeOf; only the first one counts
+  kAllJoin,  // each other node that has no process in the group gets one
+  kResize,   // one more edit of the last message; the three fields are its new size
 };
 
 // Overwrites a part of a message, or changes its size.
@@ -52,7 +58,12 @@ struct MessageEdit {
   uint8_t ids = 0;
   uint16_t position = 0;  // see EditBytes in the .cc
   std::string bytes = {};
+  std::optional<size_t> size = {};  // if it is set, the edit only cuts or pads the message
 };
+
+inline constexpr char kReservedVerbByte = 9;
+// kResize can choose the sizes below this one.
+inline constexpr size_t kResizeLimit = 1 << 18;
 
 struct ClusterAction {
   ClusterVerb verb = ClusterVerb::kNodeFails;
@@ -74,7 +85,10 @@ struct ClusterVerbRow {
 };
 
 // Null if the verb of that byte is reserved.
-[[nodiscard]] const ClusterVerbRow* RowOfVerbByte(uint8_t byte);
+[[nodiscard]] const ClusterVerbRow* RowOfVerbByte(uint8_t byte, InputFormat format);
+// The byte of a verb of the newest format.
+[[nodiscard]] uint8_t ByteOfVerb(ClusterVerb verb);
+[[nodiscard]] ClusterShape ShapeOf(const ClusterAction& action);
 // How many nodes a cluster of one node gets before the start, because the action needs others.
 [[nodiscard]] uint32_t ClusterSizeFor(const ClusterAction& action);
 
@@ -87,7 +101,8 @@ struct MessageSender {
 
 struct PeerMessage {
   std::string bytes;
-  bool is_exact_copy = false;
+  // A correct peer could have sent it: the program has, and has not identified itself in it.
+  bool is_faithful_copy = false;
 };
 
 // `sent` has the latest messages of the program. The result is empty if there is none to copy.

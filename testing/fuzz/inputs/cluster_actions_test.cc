@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <set>
 #include <string>
@@ -34,13 +35,64 @@ std::vector<ClusterAction> DecodeClusterActions(const std::string& actions, Plan
 
 // Users store inputs, so this table must never change.
 TEST(ClusterActions, EachByteKeepsItsVerb) {
-  std::vector<int> verbs;
-  for (uint8_t byte = 0; byte < 32; ++byte) {
-    const ClusterVerbRow* const row = RowOfVerbByte(byte);
-    verbs.push_back(row == nullptr ? -1 : static_cast<int>(row->verb));
-  }
-  EXPECT_EQ(verbs, (std::vector{-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, 0,  0,  1,  2,  3,  3,
-                                4,  5,  5,  5,  6,  7,  7,  8,  9,  10, 10, 10, 10, 11, 12, 12}));
+  const auto verbs_of = [](InputFormat format) {
+    std::vector<int> verbs;
+    for (uint8_t byte = 0; byte < 32; ++byte) {
+      const ClusterVerbRow* const row = RowOfVerbByte(byte, format);
+      verbs.push_back(row == nullptr ? -1 : static_cast<int>(row->verb));
+    }
+    return verbs;
+  };
+  std::vector expected = {-1, -1, -1, -1, -1, -1, -1, -1, -1, -1, 0,  0,  1,  2,  3,  3,
+                          4,  5,  5,  5,  6,  7,  7,  8,  9,  10, 10, 10, 10, 11, 12, 12};
+  EXPECT_EQ(verbs_of(InputFormat::kFormat3), expected);
+  std::ranges::copy(std::array{13, 13, 13, 14, 14, 15}, expected.begin());
+  EXPECT_EQ(verbs_of(InputFormat::kFormat4), expected);
+}
+
+TEST(ClusterActions, AReservedVerbOfFormat3GetsNoMeaningInATranslation) {
+  const FuzzTarget target = ProgramThatUses({true, true, true});
+  const std::string old = "\x46\3\1x\x46\x0c\1\2\3"s;
+  Plan plan;
+  const auto actions = DecodeClusterActions(
+      InputDecoder(target).InNewestFormat(InputBytes(old), InputFormat::kFormat3), plan);
+  ASSERT_EQ(actions.size(), 1U);
+  EXPECT_EQ(actions[0].verb, ClusterVerb::kPartition);
+  EXPECT_EQ(actions[0].choice, 3);
+}
+
+// Returns the cluster of an input that asks for the second of five nodes with generated ids.
+model::ClusterView ClusterOfShape(std::vector<FirstKey> given) {
+  FuzzTarget target = ProgramThatUses({.quorum = true});
+  target.has_cluster_keys = true;
+  target.first.added_keys = std::move(given);
+  const InputDecoder decoder(target);
+  Plan plan;
+  const std::string input = FormatHeader({}) + "\x06\0\1\2\x16"s;
+  const cmap::KeyTable keys =
+      decoder.FirstKeysWith(decoder.Decode(InputBytes(input), plan).first_keys);
+  const model::KeyReader reader([&keys](std::string_view key) { return keys.Find(key); });
+  model::ClusterView cluster = ReadCluster(reader);
+  EXPECT_EQ(reader.Number("runtime.votequorum.this_node_id"), cluster.local_id);
+  EXPECT_EQ(reader.Has("runtime.members.1.status"), cluster.IsMember(1));
+  for (const uint32_t id : cluster.members)
+    EXPECT_EQ(reader.Text(model::PrefixOfMember(id) + "status"), "joined");
+  return cluster;
+}
+
+TEST(ClusterShape, ChoosesTheNodesAndTheLocalOne) {
+  const model::ClusterView cluster = ClusterOfShape({});
+  EXPECT_EQ(cluster.members.size(), 5U);
+  EXPECT_EQ(cluster.local_id, 3232261122U);
+  EXPECT_EQ(cluster.Find(cluster.local_id)->links.at(0).address, "192.168.100.2");
+}
+
+TEST(ClusterShape, KeepsWhatTheUsersKeysFix) {
+  std::vector<FirstKey> given = {{"nodelist.node.1.nodeid", Value::Integer(ValueType::kUInt32, 7)}};
+  EXPECT_EQ(ClusterOfShape(given).members, (model::NodeIds{1, 7}));
+  EXPECT_EQ(ClusterOfShape(given).local_id, 7U);
+  given.push_back({"nodelist.local_node_pos", Value::Integer(ValueType::kUInt32, 0)});
+  EXPECT_EQ(ClusterOfShape(given).local_id, 1U);
 }
 
 TEST(ClusterActions, HaveTheirTimesFieldsAndEdits) {
@@ -97,7 +149,8 @@ TEST(ClusterActions, TheMutatorWritesEachVerb) {
     for (const ClusterAction& action : decoder.Decode({bytes.data(), size}, plan).cluster_actions)
       verbs.insert(action.verb);
   }
-  EXPECT_EQ(verbs.size(), static_cast<size_t>(ClusterVerb::kEdit));
+  // kShape and the two edits are no actions of their own.
+  EXPECT_EQ(verbs.size(), static_cast<size_t>(ClusterVerb::kResize) - 2);
 }
 
 PeerMessage EditedCopyOf(const std::string& sent, MessageEdit edit) {
@@ -126,14 +179,41 @@ TEST(ClusterActions, TheMutatorWritesSmallNumbersIntoHeaders) {
 TEST(PeerMessage, GetsTheIdentityOfItsSender) {
   const PeerMessage message = EditedCopyOf("\1\0\0\0\0\0\0\1BB\0\0a\0\0\0"s, {.ids = 2});
   EXPECT_EQ(message.bytes, "\1\0\0\0\0\0\0\2QQ\0\0bee\0"s);
-  EXPECT_FALSE(message.is_exact_copy);
+  EXPECT_FALSE(message.is_faithful_copy);
 }
 
 TEST(PeerMessage, IsOverwrittenCutOrPadded) {
   EXPECT_EQ(EditedCopyOf("abcdefgh", {0, 0x2001, "XY"}).bytes, "abcdXYgh");
   EXPECT_EQ(EditedCopyOf("abcdefgh", {0, 0x1801, "XY"}).bytes, "abcdXY");
   EXPECT_EQ(EditedCopyOf("abcdefgh", {0, 0x1003, "XY"}).bytes, "abcdefgh\0\0\0\0"s);
-  EXPECT_TRUE(EditedCopyOf("abcdefgh", {0, 0x2001, "ef"}).is_exact_copy);
+  EXPECT_EQ(EditedCopyOf("abc", {.size = 5}).bytes, "abc\0\0"s);
+  EXPECT_TRUE(EditedCopyOf("stuvwxyz", {0, 0x2001, "wx"}).is_faithful_copy);
+}
+
+TEST(PeerMessage, IsNoFaithfulCopyIfTheOriginalIdentifiesTheProgram) {
+  for (const std::string& sent : {"x\0\0\0\1"s, "x\1"s, "node=1"s, "xBB"s, "pid 16962"s, "from a"s})
+    EXPECT_FALSE(EditedCopyOf(sent, {}).is_faithful_copy) << sent;
+  EXPECT_TRUE(EditedCopyOf("\2\0\0\0hello"s, {}).is_faithful_copy);
+}
+
+TEST(PeerMessage, TheMutatorGivesItAComparedSize) {
+  const FuzzTarget target = ProgramThatUses({.cpg = true});
+  const InputDecoder decoder(target);
+  const auto keep = [](uint8_t* /*data*/, size_t size, size_t /*most*/) { return size; };
+  const std::string copy = FormatHeader({}) + "\x46\x18\0\0\0"s;
+  const std::array<uint32_t, 1> compared = {70'001};
+  std::set<size_t> sizes;
+  for (unsigned seed = 0; seed < 100; ++seed) {
+    std::array<uint8_t, 138> bytes;
+    std::ranges::copy(copy, bytes.begin());
+    const size_t size =
+        Mutate(decoder, bytes, copy.size(), seed, keep, {.is_replay = false}, {.sizes = compared});
+    Plan plan;
+    for (const ClusterAction& action : decoder.Decode({bytes.data(), size}, plan).cluster_actions) {
+      if (!action.edits.empty() && action.edits[0].size) sizes.insert(*action.edits[0].size);
+    }
+  }
+  EXPECT_EQ(sizes, (std::set<size_t>{70'000, 70'001, 70'002}));
 }
 
 TEST(PeerMessage, ACopyNeedsAnOriginal) {

@@ -19,14 +19,6 @@ KeyValues ClusterKeys(const KeyReader& keys) {
   return made;
 }
 
-KeyValues ClusterKeys(const KeyValues& first, const ChangedKeys& changed) {
-  return ClusterKeys(KeyReader([&](std::string_view key) -> std::optional<cmap::ValueView> {
-    const Value* const value = FindValue(first, changed, key);
-    return value == nullptr ? std::nullopt
-                            : std::optional(cmap::ValueView{value->type, value->bytes});
-  }));
-}
-
 }  // namespace
 
 Plan WithClusterKeys(Plan plan) {
@@ -53,8 +45,8 @@ void UpdateKeysDerivedFromNodelist(const KeyValues& first, ChangedKeys& changed)
   std::erase_if(changed,
                 [](const auto& each) { return each.first == model::kProviderKey && !each.second; });
   if (changed.empty()) return;
-  const KeyValues before = ClusterKeys(first, {});
-  const KeyValues after = ClusterKeys(first, changed);
+  const KeyValues before = ClusterKeys(ReaderOf(first, {}));
+  const KeyValues after = ClusterKeys(ReaderOf(first, changed));
   for (const auto& [key, value] : before) {
     const auto held = first.find(key);
     if (held == first.end() || held->second != value) continue;

@@ -33,7 +33,7 @@ enum class Action : uint8_t {
   kCopy,
   kReload,
   kAllocation,  // two for the occurrence
-  kCluster,     // only in format 3: see cluster_actions.h
+  kCluster,     // from format 3 on: see cluster_actions.h
 };
 using enum Action;
 
@@ -74,7 +74,7 @@ constexpr Nanos kReading = 100 * kMicrosecond;
 
 constexpr unsigned kValueTypes = 12;
 
-// The first byte of an action in formats 2 and 3, with the longest gap that is not above `gap_ns`.
+// The first byte of an action from format 2 on, with the longest gap that is not above `gap_ns`.
 char FirstByteOf(Action action, Nanos gap_ns) {
   const auto gap = std::ranges::upper_bound(kFormat2Gaps, gap_ns) - kFormat2Gaps.begin() - 1;
   const auto kind = std::ranges::find(kFormat3Actions, action) - kFormat3Actions.begin();
@@ -92,6 +92,22 @@ std::string OperandsOfKeyAction(std::string_view key, unsigned choice, unsigned 
 }
 
 unsigned ChoiceOfType(ValueType type) { return static_cast<unsigned>(type) - 1; }
+
+// The user's keys decide the nodes, and the local one if they name it.
+ClusterShape WithoutFixedParts(ClusterShape shape, const Plan& given) {
+  const auto names = [&given](std::string_view prefix) {
+    const auto matches = [prefix](std::string_view key) { return key.starts_with(prefix); };
+    return given.keys || std::ranges::any_of(given.added_keys, matches, &FirstKey::key) ||
+           std::ranges::any_of(given.removed_keys, matches);
+  };
+  const bool has_local_node =
+      names("nodelist.local_node_pos") || names("runtime.votequorum.") || names("runtime.members.");
+  if (has_local_node) shape.local_place.reset();
+  if (has_local_node || names("nodelist.") || names("quorum.two_node") ||
+      names("quorum.expected_votes") || names("quorum.device.") || names("stats.knet."))
+    shape.nodes = 0;
+  return shape;
+}
 
 // What the last action has added to the plan, for kRepeat.
 enum class Added : uint8_t { kNothing, kSet, kFault, kKeyAction, kClusterAction };
@@ -113,10 +129,12 @@ class Decoding {
     if (cluster_size_ > 0) {
       key_actions_.push_back({.verb = KeyVerb::kAddNodes, .choice = cluster_size_, .operand = {}});
     }
-    if (!key_actions_.empty()) {
+    if (!key_actions_.empty() || shape_) {
       std::ranges::stable_sort(key_actions_, {}, &KeyAction::at_ns);
       KeyChanges changes(first_values_, plan_);
+      if (shape_) changes.StartIn(*shape_);
       hashed_.Apply(key_actions_, changes);
+      if (shape_ && shape_->nodes > 0) changes.MakeInitialNodesMembers();
       extras_.first_keys = std::move(changes.changed_first());
     }
     const Nanos begin_ns = target_.begin_ns + (begins_early_ ? 0 : kUsualBegin);
@@ -145,6 +163,8 @@ class Decoding {
       std::string rest = all.substr(place_.begin + 1, place_.end - place_.begin - 1);
       rest.resize(place_.end - place_.begin - 1);
       if (is_replaced) rest = std::exchange(translated_operands_, {});
+      // A reserved verb would get a meaning. This one has no effect either, and also ends a repeat.
+      if (action_ == kCluster && !place_.verb) rest[0] = kReservedVerbByte;
       if (!is_replaced || !rest.empty()) translated += FirstByteOf(action_, gap_ns_) + rest;
     }
     return translated;
@@ -189,7 +209,7 @@ class Decoding {
 
   void DecodeClusterAction() {
     added_ = Added::kNothing;
-    const ClusterVerbRow* const row = RowOfVerbByte(TakeByte());
+    const ClusterVerbRow* const row = RowOfVerbByte(TakeByte(), format_);
     place_.is_reserved = row == nullptr || !row->AppliesTo(target_.services);
     if (row == nullptr) return void(TakeValueOfType(ValueType::kBinary));
     ClusterAction action = {
@@ -198,10 +218,17 @@ class Decoding {
     if (row->edits) edit = {TakeByte(), static_cast<uint16_t>(TakeTwoBytes())};
     place_.fields = place_.end - place_.begin - 2;
     if (row->edits) edit.bytes = TakeValueOfType(ValueType::kBinary).bytes;
+    place_.verb = row->verb;
     if (place_.is_reserved || only_places_) return;
 
+    if (row->verb == ClusterVerb::kShape) {
+      if (!shape_) shape_ = WithoutFixedParts(ShapeOf(action), target_.first);
+      return;
+    }
+    if (row->verb == ClusterVerb::kResize)
+      edit.size = (action.node | action.group << 8 | size_t{action.choice} << 16) % kResizeLimit;
     std::vector<ClusterAction>& all = extras_.cluster_actions;
-    if (row->verb == ClusterVerb::kEdit) {
+    if (row->verb == ClusterVerb::kEdit || row->verb == ClusterVerb::kResize) {
       if (last_message_) all[*last_message_].edits.push_back(std::move(edit));
       return;
     }
@@ -476,7 +503,8 @@ class Decoding {
   std::vector<KeyAction> key_actions_;
   std::vector<FirstKey> new_keys_;
   std::optional<size_t> last_message_;  // among the cluster actions
-  uint8_t cluster_size_ = 0;            // that they need
+  std::optional<ClusterShape> shape_;
+  uint8_t cluster_size_ = 0;  // that they need
   Nanos now_ns_ = 0;
   Added added_ = Added::kNothing;
   bool begins_early_ = false;

@@ -9,7 +9,7 @@
 // a fuzzer looks for the operands of the client's comparisons in its input.
 //
 // Format 2 has other actions on keys (key_actions.h), and can make allocations fail.
-// Format 3 also has actions on the cluster (cluster_actions.h).
+// Format 3 also has actions on the cluster (cluster_actions.h), and format 4 has more of them.
 //
 // Users store inputs, so the meaning of the bytes must never change. input_test.cc holds it to
 // fixtures/stored/fuzz, and two other tests do that for the later formats.
@@ -53,10 +53,11 @@ struct ActionPlace {
   size_t end = 0;
   size_t value = 0;  // where the value begins, which lasts to `end`; 0: the action has none
   Ending ending = Ending::kFixed;
-  bool repeats = false;           // this action repeats the one before it
-  bool is_reserved = false;       // this action has no effect on this target
-  size_t fields = 0;              // how many bytes follow the verb of a cluster action
-  const FirstKey* key = nullptr;  // from format 2 on: its hash follows the first byte
+  bool repeats = false;                  // this action repeats the one before it
+  bool is_reserved = false;              // this action has no effect on this target
+  size_t fields = 0;                     // how many bytes follow the verb of a cluster action
+  std::optional<ClusterVerb> verb = {};  // of a cluster action, unless its byte is reserved
+  const FirstKey* key = nullptr;         // from format 2 on: its hash follows the first byte
 };
 
 class InputDecoder {

@@ -29,6 +29,8 @@ ParsedInput ParseInput(std::span<const uint8_t> bytes, InputFormat old_format,
     return {HeaderState::kMissing, {old_format, use.header.faults, use.header.given}, bytes};
   ParsedInput input = {HeaderState::kDamaged, use.header, bytes.subspan(start.size())};
   if (start.size() < kHeaderSize) return input;
+  if (static_cast<InputFormat>(bytes[4]) != InputFormat::kFormat4)
+    input.header.format = InputFormat::kFormat3;
   const InputHeader stored = {static_cast<InputFormat>(bytes[4]),
                               bytes[5] | unsigned{bytes[6]} << 8, bytes[7]};
   if (FormatHeader(stored) != start || stored.format < InputFormat::kFormat1) return input;

@@ -7,7 +7,7 @@
 //   2 bytes   a checksum, because AFL++ mutates the header like any other bytes
 //
 // Numbers are little-endian. An input without the magic bytes has only actions. If the checksum is
-// wrong, the header is ignored and the rest is read in the newest format.
+// wrong, the header is ignored, and the rest is read in format 3 unless the header names format 4.
 #pragma once
 
 #include <cstddef>
@@ -20,8 +20,8 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-enum class InputFormat : uint8_t { kFormat1 = 1, kFormat2, kFormat3 };
-inline constexpr InputFormat kNewestFormat = InputFormat::kFormat3;
+enum class InputFormat : uint8_t { kFormat1 = 1, kFormat2, kFormat3, kFormat4 };
+inline constexpr InputFormat kNewestFormat = InputFormat::kFormat4;
 
 inline constexpr size_t kHeaderSize = 10;
 inline constexpr unsigned kAllFaultKinds =

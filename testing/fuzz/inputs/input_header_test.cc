@@ -75,8 +75,15 @@ TEST(InputHeader, EachFlippedBitIsNoticed) {
     input[bit / 8] = static_cast<char>(input[bit / 8] ^ 1 << bit % 8);
     const ParsedInput parsed = ParseInput(InputBytes(input), InputFormat::kFormat1);
     EXPECT_EQ(parsed.state, bit < 32 ? HeaderState::kMissing : HeaderState::kDamaged);
-    EXPECT_EQ(parsed.header, InputHeader{bit < 32 ? InputFormat::kFormat1 : kNewestFormat});
+    EXPECT_EQ(parsed.header, InputHeader{bit < 32 ? InputFormat::kFormat1 : InputFormat::kFormat3});
   }
+}
+
+TEST(InputHeader, ADamagedOneCanStillNameFormat4) {
+  std::string input = FormatHeader({InputFormat::kFormat4});
+  input.back() ^= 1;
+  EXPECT_EQ(ParseInput(InputBytes(input), InputFormat::kFormat1).header.format,
+            InputFormat::kFormat4);
 }
 
 TEST(Format3, AStoredInputKeepsItsMeaningInATargetOfEitherFormat) {

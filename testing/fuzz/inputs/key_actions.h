@@ -1,4 +1,4 @@
-// The actions on keys in formats 2 and 3 (input.h). These follow the first byte, unless it is a
+// The actions on keys from format 2 on (input.h). These follow the first byte, unless it is a
 // reload:
 //
 //   4 bytes   the hash of a key's name; if no key has it, the next higher hash counts

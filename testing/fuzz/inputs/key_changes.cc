@@ -7,6 +7,7 @@
 #include "sim/service/cmap/configuration/configuration.h"
 #include "sim/service/cmap/configuration/totem_settings.h"
 #include "sim/service/cmap/rules.h"
+#include "sim/service/model/cluster_keys.h"
 #include "testing/fuzz/inputs/corosync_keys.h"
 
 namespace cmapsim {
@@ -286,6 +287,31 @@ std::string KeyChanges::AddNode(uint32_t id) {
   return KeyOfListedNode(place);
 }
 
+void KeyChanges::StartIn(const ClusterShape& shape) {
+  for (uint32_t place = 0; place < shape.nodes; ++place) {
+    const Value name = Value::String("node" + std::to_string(place + 1));
+    const Value id = Value::Integer(ValueType::kUInt32, shape.first_id + place);
+    SetInitialKey(KeyOfListedNode(place, "name"), name);
+    SetInitialKey(KeyOfListedNode(place, "nodeid"), id);
+    SetInitialKey(KeyOfListedNode(place, "ring0_addr"),
+                  AddressOfSameFamily("", "ring0_addr", place));
+  }
+  if (!shape.local_place) return;
+  SetDerivedKey(std::string(kLocalPlace), Value::Integer(ValueType::kUInt32, *shape.local_place));
+}
+
+void KeyChanges::MakeInitialNodesMembers() {
+  const auto is_of_member = [](const auto& each) {
+    return each.first.starts_with("runtime.members.");
+  };
+  std::erase_if(changed_first_, is_of_member);
+  for (const auto& each : first_) {
+    if (is_of_member(each)) changed_first_[each.first].reset();
+  }
+  for (auto& [key, value] : model::MemberKeys(ReaderOf(first_, changed_first_)))
+    changed_first_[key] = std::move(value);
+}
+
 void KeyChanges::GrowSingleNodeTo(uint32_t count) {
   if (CountNodes() != 1 || Find(KeyOfListedNode(0, "ring0_addr")) == nullptr) return;
   for (uint32_t place = 1; place < count && plan_.steps.size() < kMostSteps; ++place) {
@@ -302,6 +328,14 @@ const Value* FindValue(const KeyValues& first, const ChangedKeys& changed, std::
     return at->second ? &*at->second : nullptr;
   const auto at = first.find(key);
   return at == first.end() ? nullptr : &at->second;
+}
+
+model::KeyReader ReaderOf(const KeyValues& first, const ChangedKeys& changed) {
+  return model::KeyReader([&](std::string_view key) -> std::optional<cmap::ValueView> {
+    const Value* const value = FindValue(first, changed, key);
+    if (value == nullptr) return std::nullopt;
+    return cmap::ValueView{value->type, value->bytes};
+  });
 }
 
 KeyValues KeyChanges::KeysBelow(std::string_view prefix) const {

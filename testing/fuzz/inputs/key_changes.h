@@ -29,10 +29,20 @@ using ChangedKeys = cmap::KeyTable::Changes;
 [[nodiscard]] const Value* FindValue(const KeyValues& first, const ChangedKeys& changed,
                                      std::string_view key);
 
+// Both arguments must outlive the result.
+[[nodiscard]] model::KeyReader ReaderOf(const KeyValues& first, const ChangedKeys& changed);
+
 Step& AppendStep(Op op, Nanos after_ns, std::vector<Step>& steps);
 
 // The begin of a name up to its last number: "a.1." for "a.1.b". Empty if it has no number.
 [[nodiscard]] std::string_view SubtreeOf(std::string_view key);
+
+// A cluster whose nodes have all joined before the program starts.
+struct ClusterShape {
+  uint32_t nodes = 0;  // 0: the nodelist stays as it is
+  uint32_t first_id = 1;
+  std::optional<uint32_t> local_place;  // modulo the number of nodes; nothing: it stays
+};
 
 class KeyChanges {
  public:
@@ -51,6 +61,10 @@ class KeyChanges {
   // Copies the key's subtree to the given number, and returns the new subtree's prefix. For a key
   // of the nodelist it appends a node instead, whose id is that number if it is free.
   std::string Copy(const std::string& key, uint32_t number);
+  // Call this before all other changes.
+  void StartIn(const ClusterShape& shape);
+  // Call this after all other changes, if StartIn has made a nodelist.
+  void MakeInitialNodesMembers();
   // Appends nodes up to that number, if the nodelist has only one.
   void GrowSingleNodeTo(uint32_t count);
   void Reload() { ReloadStep(); }

@@ -13,12 +13,13 @@ namespace {
 class Mutation {
  public:
   Mutation(const InputDecoder& decoder, InputFormat format, unsigned seed, MutateBytes mutate_bytes,
-           std::span<const std::string_view> words)
+           const ComparedOperands& operands)
       : decoder_(decoder),
         format_(format),
         random_(seed),
         mutate_bytes_(mutate_bytes),
-        words_(words) {}
+        words_(operands.words),
+        sizes_(operands.sizes) {}
 
   size_t Run(std::span<uint8_t> buffer, size_t size) {
     const bool is_blind = size > 0 && random_.Below(8) == 0;
@@ -45,6 +46,7 @@ class Mutation {
     bool repeats;
     const FirstKey* key;
     size_t fields;  // of a cluster action
+    std::optional<ClusterVerb> verb;
 
     void SetKey(const FirstKey& other) {
       key = &other;
@@ -73,7 +75,8 @@ class Mutation {
                 place.ending,
                 place.repeats,
                 place.key,
-                place.fields});
+                place.fields,
+                place.verb});
       piece.bytes.resize(place.end - place.begin);
       if (place.key != nullptr) piece.SetKey(*place.key);
     }
@@ -94,6 +97,7 @@ class Mutation {
       std::erase_if(pieces_, [](const Piece& each) { return each.repeats; });
     if (pieces_.empty()) return InsertActions();
     auto piece = RandomPiece();
+    if (!sizes_.empty() && random_.Below(4) == 0 && ResizeMessage(piece)) return;
     const uint64_t choice = random_.Below(16);
     for (int tries = 0; choice < 6 && tries < 4; ++tries, piece = RandomPiece()) {
       if (piece->fields > 0 && (piece->value == 0 || choice < 3)) return ChangeField(*piece);
@@ -109,6 +113,27 @@ class Mutation {
     InsertActions();
   }
 
+  // Gives the message one of the compared sizes. Returns false if the action has no message.
+  bool ResizeMessage(std::vector<Piece>::iterator piece) {
+    using enum ClusterVerb;
+    const auto is_one_of = [piece](std::initializer_list<ClusterVerb> verbs) {
+      return std::ranges::count(verbs, piece->verb) > 0;
+    };
+    if (format_ < InputFormat::kFormat4 ||
+        !is_one_of({kCopy, kEditedCopy, kOwnMessage, kEdit, kResize}))
+      return false;
+    // The compiler may have turned `size >= 8` into `size > 7`.
+    constexpr std::array<int32_t, 4> kOffsets = {0, 0, 1, -1};
+    const uint32_t size = sizes_[random_.Below(sizes_.size())] +
+                          static_cast<uint32_t>(kOffsets[random_.Below(kOffsets.size())]);
+    const std::array<uint8_t, 5> bytes = {
+        AsClusterAction(0), ByteOfVerb(kResize), static_cast<uint8_t>(size),
+        static_cast<uint8_t>(size >> 8), static_cast<uint8_t>(size >> 16)};
+    const auto at = piece->verb == kResize ? pieces_.erase(piece) : piece + 1;
+    pieces_.insert(at, SplitIntoActions(bytes).front());
+    return true;
+  }
+
   // The result is empty if the action has no effect.
   std::vector<Piece> DrawAction(bool is_of_cluster) {
     std::vector<Piece> drawn;
@@ -117,6 +142,8 @@ class Mutation {
       const std::span bytes(reinterpret_cast<uint8_t*>(&words), sizeof words);
       if (is_of_cluster) bytes[0] = AsClusterAction(bytes[0]);
       drawn = SplitIntoActions(bytes, 1);
+      // A random size would mostly be huge. ResizeMessage adds these actions.
+      if (!drawn.empty() && drawn.front().verb == ClusterVerb::kResize) drawn.clear();
     } while (is_of_cluster && drawn.empty());
     return drawn;
   }
@@ -167,6 +194,10 @@ class Mutation {
   }
 
   void ChangeField(Piece& piece) {
+    if (piece.verb == ClusterVerb::kResize) {
+      piece.bytes[2] = static_cast<char>(random_.Next());  // the lowest byte of the size
+      return;
+    }
     constexpr unsigned kTimeBits = 0xe0;
     size_t at = random_.Below(piece.key != nullptr ? piece.value - 1
                               : piece.fields > 0   ? 1 + piece.fields
@@ -195,14 +226,14 @@ class Mutation {
   Random random_;
   const MutateBytes mutate_bytes_;
   const std::span<const std::string_view> words_;
+  const std::span<const uint32_t> sizes_;
   std::vector<Piece> pieces_;
 };
 
 }  // namespace
 
 size_t Mutate(const InputDecoder& decoder, std::span<uint8_t> buffer, size_t size, unsigned seed,
-              MutateBytes mutate_bytes, const InputUse& use,
-              std::span<const std::string_view> words) {
+              MutateBytes mutate_bytes, const InputUse& use, const ComparedOperands& operands) {
   size = std::min(size, buffer.size());
   const ParsedInput input = ParseInput(buffer.first(size), decoder.target().format, use);
   InputFormat format = input.header.format;
@@ -215,7 +246,7 @@ size_t Mutate(const InputDecoder& decoder, std::span<uint8_t> buffer, size_t siz
     begin = kHeaderSize;
   }
   if (begin == buffer.size()) return size;
-  return begin + Mutation(decoder, format, seed, mutate_bytes, words)
+  return begin + Mutation(decoder, format, seed, mutate_bytes, operands)
                      .Run(buffer.subspan(begin), size - begin);
 }
 

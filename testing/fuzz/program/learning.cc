@@ -30,7 +30,8 @@ struct Lessons {
   size_t count;
   std::array<Key, kMostGivenKeys + 1> keys;
   uint64_t handled_signals;
-  std::optional<Nanos> connected_ns;
+  std::optional<Nanos> connected_ns;  // to CMAP, or else to another service
+  bool has_connected_to_cmap;
 };
 
 constinit Lessons* g_lessons = nullptr;
@@ -140,6 +141,7 @@ void ResetLessons(FuzzTarget& target) {
   std::ranges::fill(std::span(g_lessons->keys).first(g_lessons->count), Lessons::Key{});
   g_lessons->count = g_lessons->handled_signals = 0;
   g_lessons->connected_ns.reset();
+  g_lessons->has_connected_to_cmap = false;
   for (const FirstKey& given : target.first.added_keys) AddLearntKey(given.key, given.value.type);
   target.keys.clear();
   target.begin_ns = 0;
@@ -257,8 +259,11 @@ void LearnSignals() {
   }
 }
 
-void LearnConnection() {
-  if (g_lessons != nullptr && !g_lessons->connected_ns) g_lessons->connected_ns = g_host->Now();
+void LearnConnection(ClientLibrary library) {
+  if (g_lessons == nullptr || g_lessons->has_connected_to_cmap) return;
+  g_lessons->has_connected_to_cmap = library == ClientLibrary::kCmap;
+  if (g_lessons->has_connected_to_cmap || !g_lessons->connected_ns)
+    g_lessons->connected_ns = g_host->Now();
 }
 
 }  // namespace fuzz

@@ -10,6 +10,7 @@
 #include <functional>
 #include <string_view>
 
+#include "sim/runtime/calls/functions.h"
 #include "testing/fuzz/inputs/fuzz_target.h"
 #include "testing/fuzz/search/run_ending.h"
 
@@ -27,7 +28,7 @@ void LearnKey(std::string_view name, ValueType type);
 // The program compares a text with this constant one.
 void LearnWord(std::string_view word);
 void LearnPrefix(std::string_view prefix);
-void LearnConnection();
+void LearnConnection(ClientLibrary library);
 void LearnSignals();
 
 }  // namespace fuzz

@@ -15,6 +15,7 @@
 #include "testing/fuzz/host.h"
 #include "testing/fuzz/memory/library_memory.h"
 #include "testing/fuzz/program/command_line.h"
+#include "testing/fuzz/program/compared_sizes.h"
 #include "testing/fuzz/program/compared_words.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
@@ -38,6 +39,9 @@
 #include "testing/fuzz/triage.h"
 #include "testing/fuzz/user_variables.h"
 
+// The linker exports the program's definition because of this reference.
+#pragma weak cmapsim_settled
+
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
@@ -47,7 +51,9 @@ constinit bool g_is_fuzzer = false;
 int (*g_main)(int, char**, char**) = nullptr;
 FuzzerCommand& g_command = *new FuzzerCommand;
 
-bool ImportsCmap(const LoadedFile& file) { return IsInstrumented(file) && ConnectsToCmap(file); }
+bool MakesFuzzer(const LoadedFile& file) {
+  return IsInstrumented(file) && ConnectsToCorosync(file);
+}
 
 // Refuses a program whose link has hidden the functions of the sanitizer. cmapsim-cc leaves out the
 // usual options that do so, but a linker script can do it too.
@@ -107,6 +113,7 @@ void RedirectImports(const LoadedFile& file) {
   WrapAllocations(file);
   ServeOtherServices(file);
   WatchComparisons(file);
+  WatchSizeComparisons(file);
   WrapDlopenAndDlclose(file);
   WrapForkHandlers(file);
   file.Rebind({{"connect", Address(&ConnectAndRecordRefusal)}});
@@ -172,8 +179,9 @@ extern "C" {
 void cmapsim_fuzz_load_1(const cmapsim_program_1* program) {
   g_program = program;
   const std::vector<LoadedFile> files = LoadedFile::All();
-  g_is_fuzzer = program->target != nullptr || std::ranges::any_of(files, &ImportsCmap);
+  g_is_fuzzer = program->target != nullptr || std::ranges::any_of(files, &MakesFuzzer);
   RequireExports(g_is_fuzzer);
+  FindComparisonHooks();
   GuardRealService(g_is_fuzzer);
   if (!g_is_fuzzer) return;
   GuardDestructors();
@@ -204,10 +212,12 @@ int cmapsim_fuzz_main_1(int (*program_main)(int, char**, char**), int argc, char
   FreshProcess::Make(std::move(kept), g_command.of_program.data());
   SetHandWrittenTarget(g_program->target);
   FuzzTarget& target = MainTarget();
-  target = *ReadTarget({.run = &RunMain}, InputFormat::kFormat2);
+  target = *ReadTarget({.run = &RunMain, .settled = &cmapsim_settled}, InputFormat::kFormat2);
   target.has_cluster_keys = NeedsClusterKeys();
   target.is_main = true;
   target.first = ReadFirstKeys();
+  if (g_program->target != nullptr && target.settled != nullptr)
+    Refuse("cmapsim_settled does not apply to a fuzz target; set the target's `settled` field");
   // Check CMAPSIM_FUZZ_FILES now, because a learning run would only record the refusal and go on.
   const bool has_files = !OverlayDirectory().empty();
   const auto arguments =

@@ -13,6 +13,7 @@
 #include "testing/fuzz/finding_text.h"
 #include "testing/fuzz/output.h"
 #include "testing/fuzz/program/child_waits.h"
+#include "testing/fuzz/program/compared_sizes.h"
 #include "testing/fuzz/program/deadlocks.h"
 #include "testing/fuzz/program/exits.h"
 #include "testing/fuzz/program/fresh_process.h"
@@ -20,6 +21,7 @@
 #include "testing/fuzz/program/heap/leak_probe.h"
 #include "testing/fuzz/program/heap/program_heap.h"
 #include "testing/fuzz/program/learning.h"
+#include "testing/fuzz/program/listening.h"
 #include "testing/fuzz/program/users.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/forks.h"
@@ -106,12 +108,14 @@ void SendHandledSignals(RunningInput& input, void (*then)(RunningInput&), uint64
 
 void Kill(RunningInput& input) { input.host().End(EndingKind::kCrash, "SIGKILL"); }
 
+void CheckListeningAndKill(RunningInput& input) { CheckListening(input, &Kill); }
+
 void SendSigtermThenSigkill(RunningInput& input) {
   constexpr Nanos kUntilKill = 5 * kSecond;
   if (std::ranges::count(input.later_steps(), SIGTERM, &Step::signal) == 0)
     SendSignal(input, SIGTERM);
   input.host().CallAt(input.host().Now() + kUntilKill,
-                      [&input] { SendHandledSignals(input, &Kill); });
+                      [&input] { SendHandledSignals(input, &CheckListeningAndKill); });
 }
 
 // Ends the program when the plan is over. If it waits for a child's output, that child exits first
@@ -135,6 +139,7 @@ void Terminate(RunningInput& input, int ended_children = 0, bool has_awaited_tim
   }
   LearnSignals();  // do it now: a daemon may reset its handlers while it exits
   input.tested().was_stopped = true;
+  input.tested().services_with_events = ServicesWithWaitingEvents(host);
   // SIGTERM or its handler may end the process and hide a deadlock, so check for that first.
   SendHandledSignals(input, &SendSigtermThenSigkill);
 }
@@ -167,8 +172,18 @@ void DropStreamsLeftOpen() {
   }
 }
 
+// Lets the thread of `settled` end first.
+void TerminateSoon(RunningInput& input) {
+  input.host().CallAt(input.host().Now() + kMillisecond, [&input] { Terminate(input); });
+}
+
 class ProgramClient : public Client {
  public:
+  explicit ProgramClient(void (*after_settled)(RunningInput&))
+      : settling_({.before = &FreshProcess::RestoreThread, .after = after_settled}) {}
+
+  void Prepare(const FuzzTarget& target) final { settling_.Prepare(target); }
+  [[nodiscard]] size_t CountThreads() const final { return settling_.CountThreads(); }
   void AddHooks(FuzzHooks& hooks) const final {
     hooks.before_alarm = [] { CheckDeadlock(*RunningInput::Current()); };
     hooks.prints = &RecordProgramOutput;
@@ -180,6 +195,7 @@ class ProgramClient : public Client {
     leaks_.reset();
     g_has_tried_all_handlers = false;
     ResetServices();
+    SetDeliveredLength(std::nullopt);
     BeginAllocations(input.extras().failing_allocations);
     ResetStandardStreams();
   }
@@ -222,7 +238,9 @@ class ProgramClient : public Client {
 
   void EndProcess() final { DropStreamsLeftOpen(); }
 
-  void EndPlan(RunningInput& input) final { leaks_ ? ProbeLeaks(input) : Stop(input); }
+  void EndPlan(RunningInput& input) final {
+    leaks_ ? ProbeLeaks(input, input.host().Now()) : Stop(input);
+  }
   [[noreturn]] void OnRealExit(RunningInput& /*input*/, int /*status*/) final {
     RefuseCall("a call to exit from inside the C library");
   }
@@ -231,17 +249,21 @@ class ProgramClient : public Client {
   virtual void SetUpProcess(VirtualHost& host) {
     host.descriptors().Inherit(FreshProcess::Current()->inherited());
   }
-  virtual void Stop(RunningInput& input) { Terminate(input); }
-  void ProbeLeaks(RunningInput& input);
+  void Stop(RunningInput& input) {
+    const FuzzTarget& target = input.target();
+    target.is_main&& target.settled == nullptr ? Terminate(input) : settling_.EndPlan(input);
+  }
+  void ProbeLeaks(RunningInput& input, Nanos first_repeat_ns);
 
   std::optional<LeakProbe> leaks_;
+  Settling settling_;
 };
 
-void ProgramClient::ProbeLeaks(RunningInput& input) {
+void ProgramClient::ProbeLeaks(RunningInput& input, Nanos first_repeat_ns) {
   VirtualHost& host = input.host();
   if (!leaks_->NeedsAnotherRound(host)) {
     if (const std::string finding = leaks_->Finding(); !finding.empty()) {
-      input.later_steps().clear();
+      input.DropLaterEventsFrom(first_repeat_ns);
       input.RecordFactOutsidePlan(
           "the fuzzer repeated these steps to detect the leak, so `cmapsim run` may not report the "
           "leak");
@@ -257,27 +279,26 @@ void ProgramClient::ProbeLeaks(RunningInput& input) {
   }
   length_ns = std::max(length_ns, RepeatClusterActions(input.extras().cluster_actions));
   host.CallAt(host.Now() + length_ns + input.target().quiet_ns,
-              [this, &input] { ProbeLeaks(input); });
+              [=, this, &input] { ProbeLeaks(input, first_repeat_ns); });
 }
 
 class ProgramWithTarget final : public ProgramClient {
  public:
-  void Prepare(const FuzzTarget& target) override { settling_.Prepare(target); }
-  [[nodiscard]] size_t CountThreads() const override { return settling_.CountThreads(); }
+  ProgramWithTarget() : ProgramClient(&TerminateLater) {}
+
   [[nodiscard]] std::string_view Advice(RunningInput& input, EndingKind ending) const override {
     return Settling::Advice(input, ending);
   }
 
  private:
   void SetUpProcess(VirtualHost& host) override { Settling::SetHandlers(host); }
-  void Stop(RunningInput& input) override { settling_.EndPlan(input); }
-
-  Settling settling_{{.before = &FreshProcess::RestoreThread, .after = &TerminateLater}};
 };
 
 }  // namespace
 
-std::unique_ptr<Client> MakeProgramClient() { return std::make_unique<ProgramClient>(); }
+std::unique_ptr<Client> MakeProgramClient() {
+  return std::make_unique<ProgramClient>(&TerminateSoon);
+}
 
 std::unique_ptr<Client> MakeProgramWithTarget() { return std::make_unique<ProgramWithTarget>(); }
 

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "sim/injection/caller.h"
+#include "sim/runtime/calls/functions.h"
 #include "testing/fuzz/engine.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/evidence.h"
@@ -89,6 +90,12 @@ std::string FileAndOffsetOf(const char* code) {
   return std::string(*file.path() == '\0' ? program_invocation_name : file.path()) + offset.data();
 }
 
+bool CallsCorosync(const LoadedFile& file) {
+  return std::ranges::any_of(kLibraryNames, [&file](const LibraryNames& library) {
+    return file.HasImportWithPrefix(library.prefix);
+  });
+}
+
 }  // namespace
 
 void RecordWhetherCallerHasCounters(const void* return_address) {
@@ -101,10 +108,9 @@ void RecordWhetherCallerHasCounters(const void* return_address) {
   const HarnessScope harness;
   if (!known.insert(return_address).second) return;
   for (const LoadedFile& file : LoadedFile::All()) {
-    // Skip a file that does not import libcmap: the real caller has then made a tail call from
-    // another file, and cannot be identified.
-    if (!file.Contains(return_address) || !file.HasImportWithPrefix("cmap_") || !HasCounters(file))
-      continue;
+    // Skip a file that does not import corosync's functions: the real caller has then made a tail
+    // call from another file, and cannot be identified.
+    if (!file.Contains(return_address) || !CallsCorosync(file) || !HasCounters(file)) continue;
     const char* const caller = CallerOf(file, static_cast<const char*>(return_address));
     if (TheEngine().afl_counters != nullptr ? UsesCountersOfAfl(file, FunctionAt(caller))
                                             : IsInTableOfLibFuzzer(file, FunctionAt(caller))) {
@@ -117,9 +123,9 @@ void RecordWhetherCallerHasCounters(const void* return_address) {
 
 void ReportLibrariesWithoutCounters() {
   for (const LoadedFile& file : LoadedFile::All()) {
-    if (!file.HasImportWithPrefix("cmap_") || HasCounters(file)) continue;
+    if (!CallsCorosync(file) || HasCounters(file)) continue;
     Say("note: " + std::string(file.path()) +
-        " calls libcmap but has no coverage instrumentation, so the fuzzer gets no feedback from "
+        " calls corosync but has no coverage instrumentation, so the fuzzer gets no feedback from "
         "it; build it with cmapsim-cc");
   }
 }

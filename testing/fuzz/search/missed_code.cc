@@ -94,7 +94,7 @@ std::vector<std::string> SignsOfMissedCode() {
   }
   if (all.has_calls_on_both_sides)
     signs.emplace_back(
-        "both the parent and the child call libcmap after a fork, but the fuzzer runs only one of "
+        "both the parent and the child call corosync after a fork, but the fuzzer runs only one of "
         "them");
   if (all.has_unread_keys && !all.has_read_given_key)
     signs.emplace_back(

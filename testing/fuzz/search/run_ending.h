@@ -14,14 +14,15 @@ inline namespace fuzz {
 
 struct TestedByInput {
   bool has_connected = false;
-  bool has_called_back = false;  // a callback of the client has run
+  uint64_t callback_count = 0;
   bool has_settled = false;
   bool had_fault = false;
-  bool was_stopped = false;      // by cmapsim's SIGTERM
-  bool has_error = false;        // the process has ended before that, and not with the status 0
-  uint64_t call_count = 0;       // of libcmap, without those that only clean up
-  uint32_t earlier_helpers = 0;  // CountIdleHelpers at the last call of libcmap or callback
-  std::bitset<1024> calls;  // hashes of libcmap's functions, each with the key that it has read
+  bool was_stopped = false;  // by cmapsim's SIGTERM
+  bool has_error = false;    // the process has ended before that, and not with the status 0
+  unsigned services_with_events = 0;  // ServicesWithWaitingEvents, when it was stopped
+  uint64_t call_count = 0;            // of corosync's libraries, without those that only clean up
+  uint32_t earlier_helpers = 0;       // CountIdleHelpers at the last such call or callback
+  std::bitset<1024> calls;  // hashes of the called functions, each with the key that it has read
 };
 
 struct RunEnding {

@@ -42,7 +42,7 @@ void SearchSummary::Add(const TestedByInput& input) {
   for (InputCounts* const counts : {&own_, &TheEvidence().counts}) {
     ++counts->inputs;
     if (input.has_connected) ++counts->connected;
-    if (input.has_called_back) ++counts->called_back;
+    if (input.callback_count > 0) ++counts->called_back;
     if (input.has_settled) ++counts->settled;
     if (input.had_fault) ++counts->with_fault;
     if (input.has_error) ++counts->with_error;

@@ -35,7 +35,7 @@ constinit std::optional<RunEnding> g_other_ending;  // of the empty input
 std::string WhyNotConnected() {
   return std::string("nothing was tested, because no input connected to corosync; ") +
          (SearchSummary::Get().is_main()
-              ? "after --, pass the arguments that make the program call cmap_initialize. If it "
+              ? "after --, pass the arguments that make the program connect to corosync. If it "
                 "needs replies from another process, fuzz ordinary builds of both programs with " +
                     SuggestedFuzzCommand() + ", where PROGRAM is a script that starts them"
               : "`run` must call the real libcmap's cmap_initialize, not a mock");
@@ -56,7 +56,8 @@ std::string MissingEvidence(Moment moment) {
     const std::string first = summary.empty_input().Text();
     const std::string again = g_other_ending->Text();
     return "the program's behaviour depends on earlier inputs. The first run without faults " +
-           first + ". A later one " + (again == first ? "made different libcmap calls" : again) +
+           first + ". A later one " +
+           (again == first ? "made different calls of corosync" : again) +
            ". The program must not depend on state that persists between inputs, such as resource "
            "limits, the locale, or a module that it loads on demand";
   }
@@ -71,7 +72,7 @@ std::string MissingEvidence(Moment moment) {
   }
   if (!all.has_connected) return WhyNotConnected();
   if (SharesEvidence() && !all.has_counters) {
-    return "the code that calls libcmap has no coverage instrumentation, so the fuzzer gets no "
+    return "the code that calls corosync has no coverage instrumentation, so the fuzzer gets no "
            "feedback; compile that code with cmapsim-cc, because linking with it is not enough";
   }
   if (moment != Moment::kEndOfLongSearch) return {};
@@ -81,6 +82,10 @@ std::string MissingEvidence(Moment moment) {
            "inputs, such as resource limits";
   }
   if (!summary.has_settled() || counts.settled > 0) return {};
+  if (summary.is_main()) {
+    return "cmapsim_settled was never called, because the program always exited too early; pass "
+           "the arguments that keep it running, or remove that function";
+  }
   return "`settled` was never called, because `run` always returned too early; make `run` wait "
          "until `settled` wakes it, or remove `settled`";
 }
@@ -222,7 +227,7 @@ void JudgeAtExit(int status) {
   RequireEvidence(MomentOfExit());
   if (all.has_blind_call) {
     Say("note: the code at " + std::string(all.blind_call.view()) +
-        " calls libcmap but has no coverage instrumentation, so the fuzzer gets no feedback from "
+        " calls corosync but has no coverage instrumentation, so the fuzzer gets no feedback from "
         "it; build its object file or static library with cmapsim-cc");
   }
   if (status == 0 && (engine.searches || engine.starts_searches)) {

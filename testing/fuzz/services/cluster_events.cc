@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <deque>
 #include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "sim/core/text.h"
-#include "sim/core/value.h"
-#include "sim/core/words.h"
 #include "sim/host/tasks/signals.h"
 #include "testing/fuzz/running_input.h"
 #include "testing/fuzz/services/connections.h"
@@ -26,17 +24,7 @@ using model::NodeIds;
 
 std::map<std::string, std::vector<std::string>, std::less<>> g_sent;  // by group
 constinit bool g_has_foreign_message = false;
-constinit unsigned g_recorded_events = 0;
-
-// Adds an event to the report of a finding.
-void RecordEvent(const std::string& text) {
-  constexpr unsigned kMostEvents = 64;
-  if (g_recorded_events > kMostEvents) return;
-  RunningInput::Current()->RecordFactOutsidePlan(
-      "after " + FormatDuration(g_host->Now()) + ", " +
-      (g_recorded_events++ < kMostEvents ? text
-                                         : "more peer events followed, which are not listed"));
-}
+constinit size_t g_recorded_bytes = 0;
 
 void ChangeMembers(const NodeIds& leaving, const NodeIds& joining) {
   TheDaemon().membership().ChangeMembers(leaving, joining);
@@ -76,7 +64,11 @@ void ChangeOneNode(const ClusterAction& action) {
   const NodeIds node =
       OneNodeOf(OtherNodes(returns ? NodeState::kAbsent : NodeState::kMember), action.node);
   if (node.empty()) return;
-  if (fails || action.choice % 2 != 0) TheGroups().EndProcessesOfNode(node[0]);
+  if (fails || action.choice % 2 != 0) {
+    TheGroups().EndProcessesOfNode(node[0]);
+    if (!TheGroups().all().empty())
+      RunningInput::Current()->AddLaterStep(Op::kReset).node = node[0];
+  }
   ChangeMembers(returns ? NodeIds() : node, fails ? NodeIds() : node);
 }
 
@@ -92,61 +84,88 @@ Group& GroupOfAction(const ClusterAction& action) {
   return groups[index];
 }
 
-std::string DescribePeer(const cpg_address& peer) {
-  return "process " + std::to_string(peer.pid) + " of node " + std::to_string(peer.nodeid);
+// For the plan of a report: see inputs/peer_steps.h.
+Step& RecordStepOfPeer(Op op, const Group& group, const cpg_address& peer) {
+  const std::deque<Group>& groups = TheGroups().all();
+  const auto at = std::ranges::find(groups, &group, [](const Group& each) { return &each; });
+  Step& step = RunningInput::Current()->AddLaterStep(op);
+  step.node = peer.nodeid;
+  step.context = static_cast<uint64_t>(at - groups.begin()) << 32 | peer.pid;
+  return step;
 }
 
-std::string DescribeGroup(const Group& group) {
-  return group.name ? "the group " + Quoted(std::string_view(group.name->value, group.name->length))
-                    : "a group that the program joins later";
+// Returns a peer on the node, which first joins the group if necessary. Most nodes get only one
+// process, and some of those have the same pid as the program.
+std::optional<cpg_address> FindOrAddPeerOn(uint32_t node, unsigned choice, Group& group) {
+  const bool is_further = choice >= 14;
+  const uint32_t pid =
+      choice == 13 ? kClientPid : (is_further ? 1000 * choice : 2000) + node % 1000;
+  const bool is_member = TheCluster().IsMember(node);
+  const model::Processes& list = is_member ? group.peers : group.unreachable;
+  const auto known = std::ranges::find_if(list, [&](const cpg_address& each) {
+    return each.nodeid == node && (!is_further || each.pid == pid);
+  });
+  if (known != list.end()) return *known;
+  if (!TheGroups().AddPeer(group, node, pid)) return std::nullopt;
+  const cpg_address peer = {node, pid, CPG_REASON_JOIN};
+  Step& step = RecordStepOfPeer(Op::kJoinGroup, group, peer);
+  step.joined = is_member;
+  step.optional = !group.name;
+  if (group.name) step.bytes = model::TextOf(*group.name);
+  return peer;
 }
 
-// Returns a peer on the action's node, which first joins if necessary, as does the node. Most nodes
-// get only one process, and some of those have the same pid as the program.
+// The same on the action's node, which also joins the cluster if necessary.
 std::optional<cpg_address> FindOrAddPeer(const ClusterAction& action, Group& group) {
   const NodeIds node = OneNodeOf(OtherNodes(NodeState::kAny), action.node);
   if (node.empty()) return std::nullopt;
   const unsigned choice = action.verb == ClusterVerb::kPeerJoins ? action.choice % 16 : 0;
-  const bool is_further = choice >= 14;
-  const uint32_t pid =
-      choice == 13 ? kClientPid : (is_further ? 1000 * choice : 2000) + node[0] % 1000;
-  const bool is_member = TheCluster().IsMember(node[0]);
-  const model::Processes& list = is_member ? group.peers : group.unreachable;
-  const auto known = std::ranges::find_if(list, [&](const cpg_address& each) {
-    return each.nodeid == node[0] && (!is_further || each.pid == pid);
-  });
-  const bool is_new = known == list.end();
-  const cpg_address peer = is_new ? cpg_address{node[0], pid, CPG_REASON_JOIN} : *known;
-  if (is_new) {
-    if (!TheGroups().AddPeer(group, peer.nodeid, peer.pid)) return std::nullopt;
-    RecordEvent(DescribePeer(peer) + " joined " + DescribeGroup(group));
-  }
-  if (!is_member) ChangeMembers({}, node);
+  const std::optional<cpg_address> peer = FindOrAddPeerOn(node[0], choice, group);
+  if (peer && !TheCluster().IsMember(node[0])) ChangeMembers({}, node);
   return peer;
+}
+
+// The peers of the nodes that were absent arrive together, in one new ring.
+void AddPeerOnEachNode(Group& group) {
+  for (const uint32_t node : OtherNodes(NodeState::kAny)) FindOrAddPeerOn(node, 0, group);
+  ChangeMembers({}, OtherNodes(NodeState::kAbsent));
 }
 
 void RemovePeer(Group& group, size_t index, cpg_reason_t reason) {
   const cpg_address peer = group.peers[index];
-  RecordEvent(DescribePeer(peer) + " left " + DescribeGroup(group));
+  RecordStepOfPeer(Op::kLeaveGroup, group, peer);
+  if (reason == CPG_REASON_PROCDOWN) {
+    RunningInput::Current()->RecordFactOutsidePlan(
+        "a peer died (CPG_REASON_PROCDOWN), where the plan lets it leave its group");
+  }
   TheGroups().RemovePeer(group, peer.nodeid, peer.pid, reason);
 }
 
-void NoteExactCopy() {
+void RecordMessage(const Group& group, const cpg_address& peer, const std::string& bytes) {
+  constexpr size_t kMostBytes = 16 << 20;
+  g_recorded_bytes += bytes.size();
+  if (g_recorded_bytes <= kMostBytes) {
+    RecordStepOfPeer(Op::kSay, group, peer).bytes = bytes;
+  } else {
+    RunningInput::Current()->RecordFactOutsidePlan("the peers' messages after the first 16 MiB");
+  }
+}
+
+void NoteFaithfulCopy() {
   const HarnessScope harness;
   RunningInput& input = *RunningInput::Current();
   if (input.MayInject()) input.NoteInjection();
-  input.RecordFactOutsidePlan("the program received a message from a peer; set " +
-                              SettingWithoutFaultKind(input.target(), CMAPSIM_MESSAGES) +
-                              " to search without such messages");
+  input.SetAdvice("The program received a message from a peer; set " +
+                  SettingWithoutFaultKind(input.target(), CMAPSIM_MESSAGES) +
+                  " to search without such messages.");
 }
 
 void NoteForeignMessage() {
   g_has_foreign_message = true;
-  NoteExactCopy();
+  NoteFaithfulCopy();
 }
 
 void SendMessageOfPeer(const ClusterAction& action) {
-  constexpr size_t kShownBytes = 64;
   Group& group = GroupOfAction(action);
   const std::optional<cpg_address> peer = FindOrAddPeer(action, group);
   if (!peer || !group.name) return;
@@ -157,11 +176,8 @@ void SendMessageOfPeer(const ClusterAction& action) {
       ComposeMessage(action, g_sent[std::string(model::TextOf(*group.name))],
                      sender(TheCluster().local_id, kClientPid), sender(peer->nodeid, peer->pid));
   if (!message) return;
-  const std::string_view bytes = message->bytes;
-  RecordEvent(DescribePeer(*peer) + " sent " + (message->is_exact_copy ? "a copy of " : "") +
-              Count(bytes.size(), "byte") + " to " + DescribeGroup(group) + ": " +
-              FormatValue(ValueType::kBinary, bytes.substr(0, kShownBytes)));
-  g_on_message_of_peer = message->is_exact_copy ? &NoteExactCopy : &NoteForeignMessage;
+  RecordMessage(group, *peer, message->bytes);
+  g_on_message_of_peer = message->is_faithful_copy ? &NoteFaithfulCopy : &NoteForeignMessage;
   TheGroups().DeliverFromPeer(group, peer->nodeid, peer->pid, message->bytes);
   g_on_message_of_peer = nullptr;
 }
@@ -180,7 +196,7 @@ void RequestShutdownAsClient(const ClusterAction& action) {
                                             : COROSYNC_CFG_SHUTDOWN_FLAG_REQUEST;
   if (!input.MayInjectClusterFault() || !TheDaemon().shutdown().RequestAsOtherClient(flags)) return;
   input.NoteInjection();
-  RecordEvent("another client asked corosync to shut down");
+  input.RecordFactOutsidePlan("another client asked corosync to shut down");
 }
 
 void CarryOutClusterAction(const ClusterAction& action) {
@@ -198,6 +214,8 @@ void CarryOutClusterAction(const ClusterAction& action) {
       return ChangeMembers({}, SomeNodesOf(OtherNodes(NodeState::kAbsent), action.choice));
     case ClusterVerb::kPeerJoins:
       return void(FindOrAddPeer(action, GroupOfAction(action)));
+    case ClusterVerb::kAllJoin:
+      return AddPeerOnEachNode(GroupOfAction(action));
     case ClusterVerb::kPeerLeaves:
       if (Group& group = GroupOfAction(action); !group.peers.empty()) {
         RemovePeer(group, action.node % group.peers.size(),
@@ -212,6 +230,8 @@ void CarryOutClusterAction(const ClusterAction& action) {
       return SendMessageOfPeer(action);
     case ClusterVerb::kRefusals:
     case ClusterVerb::kEdit:
+    case ClusterVerb::kShape:
+    case ClusterVerb::kResize:
       return;
   }
 }
@@ -230,10 +250,19 @@ Nanos ScheduleClusterActions(std::span<const ClusterAction> actions, Nanos begin
 
 void ResetServices() {
   g_has_foreign_message = false;
-  g_recorded_events = 0;
+  g_recorded_bytes = 0;
   ResetConnections();
   ResetDaemon({&EnvironmentOfFuzzer(), &EndConnections, &DisconnectClosedConnections});
   g_sent.clear();
+}
+
+void NameGroupsInRecordedSteps() {
+  for (Step& step : RunningInput::Current()->later_steps()) {
+    if (step.op != Op::kJoinGroup || !step.optional) continue;
+    const std::optional<cpg_name>& name = TheGroups().all()[step.context >> 32].name;
+    step.optional = !name;
+    if (name) step.bytes = model::TextOf(*name);
+  }
 }
 
 void RememberMessageOfProgram(const cpg_name& group, std::string message) {

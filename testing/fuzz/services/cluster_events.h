@@ -18,6 +18,8 @@ void ResetServices();
 void BeginClusterActions(std::span<const ClusterAction> actions);
 // Undoes their effect now, and repeats them from a second later on. Returns how long that takes.
 Nanos RepeatClusterActions(std::span<const ClusterAction> actions);
+// Call this when the program has joined a group, because peers may have joined it before.
+void NameGroupsInRecordedSteps();
 // Keeps the latest messages of each group, for peers to copy.
 void RememberMessageOfProgram(const cpg_name& group, std::string message);
 // Whether the program has received a message in this run that it has not sent itself in that form.

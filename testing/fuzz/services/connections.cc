@@ -5,23 +5,30 @@
 
 #include <algorithm>
 #include <cstring>
+#include <map>
 #include <utility>
 
+#include "sim/core/fnv.h"
 #include "sim/host/calls/host_call.h"
+#include "sim/runtime/calls/wrapper.h"
 #include "testing/fuzz/library_calls.h"
 #include "testing/fuzz/program/fresh_process.h"
+#include "testing/fuzz/program/learning.h"
 #include "testing/fuzz/refusal.h"
 #include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/counters.h"
 
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
 
 constexpr size_t kDispatchBuffer = 1 << 20;
+constexpr std::string_view kMulticast = "cpg_mcast_joined";
 constexpr uint64_t kFirstHandle = uint64_t{0x6b8b4567} << 32;
 
 std::deque<ServiceConnection> g_connections;
 std::vector<model::ConnectionId> g_closed;
+std::map<std::string_view, int64_t> g_calls_by_function;  // only of requests
 constinit unsigned g_passing_requests = 0;
 constinit unsigned g_refused_requests = 0;
 constinit Nanos g_refusals_end_ns = kForever;
@@ -38,7 +45,11 @@ cs_error_t ServeAsHostCall(std::string_view function, const auto& body) {
   if (!InClient())
     RefuseWithStackTrace("the program called " + std::string(function) +
                          " outside `main` and `run`; call it only inside those functions");
+  RecordWhetherCallerHasCounters(g_caller_of_service);
   const HostCall call(LibcCall::getsockname);
+  RunningInput& input = *RunningInput::Current();
+  input.RecordCall(function.ends_with("_finalize"));
+  input.tested().calls.set(Fnv(function) % input.tested().calls.size());
   DisconnectClosedConnections();
   const cs_error_t result = body();
   call.host.lines().Line(function)->Word(CsErrorName(result)).End();
@@ -78,8 +89,6 @@ bool IsRefused(std::string_view function) {
   if (g_host->Now() > g_refusals_end_ns) return false;
   --g_refused_requests;
   input.NoteInjection();
-  input.RecordFactOutsidePlan("corosync refused " + std::string(function) +
-                              " with CS_ERR_TRY_AGAIN");
   return true;
 }
 
@@ -102,11 +111,34 @@ bool AwaitEndOfRing(std::string_view function, const ServiceConnection& connecti
         "corosync did not answer " + std::string(function) +
         " while a membership change was waiting for the quorum device to poll");
     input.ExtendPlan(membership.device().usual_end_of_wait_ns());
-    if (function == "cpg_mcast_joined") return false;
+    if (function == kMulticast) return false;
     g_host->waits().Until(
         kForever, [&] { return !IsHeldForDevice(connection); }, function.data());
   }
   return true;
+}
+
+cs_error_t CarryOutRequest(std::string_view function, ServiceConnection& connection,
+                           const Answer& answer) {
+  const int64_t nth = ++g_calls_by_function[function];
+  if (!AwaitEndOfRing(function, connection)) return CS_ERR_TRY_AGAIN;
+  if (!connection.IsAlive()) return CS_ERR_LIBRARY;
+  if (!IsRefused(function)) return answer(connection);
+  RunningInput::Current()->AddLaterFault({.kind = FaultKind::kLibcmapError,
+                                          .nth = nth,
+                                          .number = CS_ERR_TRY_AGAIN,
+                                          .function = *FindLibraryFunction(function)});
+  return CS_ERR_TRY_AGAIN;
+}
+
+// The last sender may have left its call by a cancellation or a jump, so this also checks its wait.
+void BecomeOnlySender(ServiceConnection& connection) {
+  Tasks& tasks = g_host->tasks();
+  const ClientThread* const last = connection.sender ? tasks.Find(*connection.sender) : nullptr;
+  if (last != nullptr && last != &tasks.current() && !last->finished && last->waiting != nullptr &&
+      last->waiting->what == kMulticast)
+    RunningInput::Current()->Fail(kConcurrentMulticast, Stacks::kOfAllThreads);
+  connection.sender = tasks.current().number;
 }
 
 void CloseIfUnused(ServiceConnection& connection) {
@@ -127,8 +159,7 @@ cs_error_t RunCallbacks(std::string_view function, ServiceConnection& connection
     if (!is_ready()) return mode == CS_DISPATCH_ALL ? CS_OK : CS_ERR_TRY_AGAIN;
     const auto event =
         connection.running.insert(connection.running.end(), connection.socket->TakeEvent());
-    RunningInput::Current()->tested().has_called_back = true;
-    RunningInput::Current()->RecordUseOfLibcmap();
+    RunningInput::Current()->RecordCallback();
     SetClient(Caller::kClient);
     (*event)();
     SetClient(Caller::kHarness);
@@ -181,6 +212,7 @@ void DisconnectClosedConnections() {
 void ResetConnections() {
   g_connections.clear();
   g_closed.clear();
+  g_calls_by_function.clear();
   g_passing_requests = g_refused_requests = 0;
 }
 
@@ -228,15 +260,19 @@ cs_error_t OpenConnection(std::string_view function, uint64_t* handle, const Cal
       TheDaemon().quorum().UseModelV1(id);
     connection.context = context;
     AddLeakCheckRoot(context);
+    RunningInput::Current()->RecordConnection();
+    LearnConnection(*LibraryOf(function));
     return CS_OK;
   });
 }
 
 cs_error_t SendRequest(std::string_view function, uint64_t handle, const Answer& answer) {
   return WithConnection(function, handle, [&](ServiceConnection& connection) {
-    if (!AwaitEndOfRing(function, connection)) return CS_ERR_TRY_AGAIN;
-    if (!connection.IsAlive()) return CS_ERR_LIBRARY;
-    return IsRefused(function) ? CS_ERR_TRY_AGAIN : answer(connection);
+    if (function != kMulticast) return CarryOutRequest(function, connection, answer);
+    BecomeOnlySender(connection);
+    const cs_error_t result = CarryOutRequest(function, connection, answer);
+    connection.sender.reset();
+    return result;
   });
 }
 

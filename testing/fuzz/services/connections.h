@@ -49,6 +49,7 @@ struct ServiceConnection {
   std::optional<cs_error_t> deferred_reply;  // to corosync_cfg_try_shutdown
   int fd = -1;                               // -1 once cmapsim has closed it
   EventSocket* socket = nullptr;
+  std::optional<int> sender;  // the task that is in cpg_mcast_joined
   bool is_finalized = false;
   // How many dispatches are running. They keep the descriptor open after a finalize.
   int dispatches = 0;

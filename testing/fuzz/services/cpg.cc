@@ -28,8 +28,10 @@ cs_error_t OpenCpg(std::string_view function, uint64_t* handle, cpg_model_v1_dat
 cs_error_t Join(ServiceConnection& of, const cpg_name& group) {
   const bool wants_first_ring = std::get<cpg_model_v1_data_t>(of.callbacks).flags != 0;
   const cs_error_t result = TheGroups().Join(of.id, group, kClientPid, wants_first_ring);
-  if (result == CS_OK) of.group = group;
-  return result;
+  if (result != CS_OK) return result;
+  of.group = group;
+  NameGroupsInRecordedSteps();
+  return CS_OK;
 }
 
 // Sending takes time, as on a gigabit link, so that a program can send until a timer stops it.

@@ -54,6 +54,7 @@ class FuzzerEnvironment final : public model::Environment {
   }
 
   void OnVotequorumKeySet() override {
+    if (!ServiceConnections().empty()) return;
     RunningInput::Current()->RecordFactOutsidePlan(
         "votequorum changed its keys, which happens under `cmapsim run` only after the program has "
         "connected to cfg, CPG or quorum");

@@ -6,6 +6,8 @@
 #include <utility>
 #include <variant>
 
+#include "testing/fuzz/program/compared_sizes.h"
+
 namespace cmapsim {
 inline namespace fuzz {
 namespace {
@@ -95,8 +97,10 @@ EventSocket::Event Bind(const ServiceConnection& to, model::GroupMessage message
   message.bytes.reset();
   return [&to, message = std::move(message), block, size, before = g_on_message_of_peer] {
     if (before != nullptr) before();
+    SetDeliveredLength(size);
     CallBack(std::get<cpg_model_v1_data_t>(to.callbacks).cpg_deliver_fn, to.handle, &message.group,
              message.node, message.pid, block.get(), size);
+    SetDeliveredLength(std::nullopt);
   };
 }
 

@@ -81,6 +81,10 @@ struct cmapsim_fuzz_target {
  * target is invalid, or if the client makes an unsupported call. */
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target);
 
+/* A whole program that is built with cmapsim-cc may define this function to check its state, like
+ * `settled` of a fuzz target. cmapsim sends SIGTERM after it has returned. */
+__attribute__((visibility("default"))) void cmapsim_settled(void);
+
 /* An input's header specifies its format, and cmapsim's mutator always writes a header. An input
  * without one has format 1, unless you define CMAPSIM_FUZZ_FORMAT as 2 before you include this
  * file. */

@@ -2,11 +2,13 @@
 
 #include <sys/un.h>
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
 
 #include "sim/host/calls/real_calls.h"
+#include "sim/runtime/calls/functions.h"
 #include "sim/runtime/elf/loaded_file.h"
 #include "sim/world/nesting/nesting.h"
 #include "sim/world/sandbox/cluster_names.h"
@@ -24,20 +26,20 @@ decltype(&::connect) g_connect = nullptr;
 std::string WhyNoFuzzer() {
   const std::vector<LoadedFile> files = LoadedFile::All();
   for (size_t i = 0; i < files.size(); ++i) {
-    if (!ConnectsToCmap(files[i])) continue;
+    if (!ConnectsToCorosync(files[i])) continue;
     const std::string path = files[i].path();
     if (i < g_linked_files) {
-      return "it calls libcmap only through " + path +
+      return "it calls corosync only through " + path +
              ", which was not built with cmapsim-cc. Build that library with cmapsim-cc";
     }
-    return "it calls libcmap only through " + path +
+    return "it calls corosync only through " + path +
            ", which it loaded with dlopen. Build that library with cmapsim-cc, and add it to the "
            "program's link line after -Wl,--no-as-needed";
   }
-  return "neither the program nor its libraries import cmap_initialize or cmap_initialize_map. "
-         "Link it with the shared libcmap, and call libcmap directly, not through dlsym. If a "
-         "plug-in calls libcmap, build the plug-in with cmapsim-cc, and add it to the program's "
-         "link line after -Wl,--no-as-needed";
+  return "neither the program nor its libraries import a function that connects to corosync, such "
+         "as cmap_initialize or cpg_initialize. Link it with corosync's shared libraries, and call "
+         "them directly, not through dlsym. If a plug-in calls corosync, build the plug-in with "
+         "cmapsim-cc, and add it to the program's link line after -Wl,--no-as-needed";
 }
 
 [[noreturn]] void RefuseNonFuzzer(const std::string& occasion) {
@@ -70,9 +72,11 @@ int ConnectUnlessToCorosync(int fd, const sockaddr* address, socklen_t size) {
 
 }  // namespace
 
-bool ConnectsToCmap(const LoadedFile& file) {
+bool ConnectsToCorosync(const LoadedFile& file) {
   const auto imports = file.Imports();
-  return imports.contains("cmap_initialize") || imports.contains("cmap_initialize_map");
+  return std::ranges::any_of(kWrappedFunctions, [&imports](const WrappedFunction& function) {
+    return function.Connects() && imports.contains(function.name);
+  });
 }
 
 void GuardRealService(bool is_fuzzer) {

@@ -10,9 +10,9 @@
 namespace cmapsim {
 inline namespace fuzz {
 
-// Whether the file imports a function that connects to CMAP. If cmapsim-cc has built such a file,
-// the program is a fuzzer.
-[[nodiscard]] bool ConnectsToCmap(const LoadedFile& file);
+// Whether the file imports a function that connects to a service of corosync. If cmapsim-cc has
+// built such a file, the program is a fuzzer.
+[[nodiscard]] bool ConnectsToCorosync(const LoadedFile& file);
 // From now on a real connection to corosync ends the program, unless it runs in a world. Call this
 // before all constructors, because that of a library may connect, also in a fuzzer.
 void GuardRealService(bool is_fuzzer);
