@@ -13,6 +13,7 @@
 #include "conformance/judge/history.h"
 #include "conformance/judge/sequential/rules.h"
 #include "conformance/judge/sequential/walk.h"
+#include "conformance/judge/terminations.h"
 #include "conformance/judge/timing.h"
 
 namespace cmapsim {
@@ -209,6 +210,7 @@ std::vector<Observation> Judge(const Plan& plan, std::string_view trace,
   for (int walks = 1;; ++walks) {
     History history = ReadHistory(steps, plan.faults, *events);
     history.plan = &plan;
+    if (auto seen = JudgeTermination(history, trace, options)) return *std::move(seen);
     if (auto stray = JudgeStrayCallback(history)) return {*std::move(stray)};
     RunState state(plan, steps, options, assumed);
     std::vector<Observation> seen = JudgeOnce(state, history, trace);

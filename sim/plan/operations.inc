@@ -78,7 +78,7 @@ CMAPSIM_OPERATION(kTrackDelete, "track_delete", kUntracks, kAnswer, kOfLibrary |
 CMAPSIM_OPERATION(kPoll, "poll", kPolls, kNothing, kOnConnection, kWhose, Fields(kTimeout))
 CMAPSIM_OPERATION(kSleep, "sleep", kSleeps, kNothing, kNoTraits, Fields(kBy), Fields(kDuration))
 CMAPSIM_OPERATION(kService, "service", kOfService, kNothing, kNoTraits,
-    Fields(kAfter), Fields(kAction))
+    Fields(kAfter, kOrderly), Fields(kAction))
 CMAPSIM_OPERATION(kStart, "start", kTasks, kNothing, kNoTraits, 0, Fields(kTask))
 CMAPSIM_OPERATION(kJoin, "join", kTasks, kNothing, kNoTraits, 0, Fields(kTask))
 CMAPSIM_OPERATION(kSigaction, "sigaction", kHandlers, kNothing, kNoTraits,
@@ -108,3 +108,6 @@ CMAPSIM_OPERATION(kSay, "say", kOfCluster, kNothing, kNeedsCluster | kOfGroupPee
     Fields(kBy, kAfter, kProcess), Fields(kMessage))
 CMAPSIM_OPERATION(kLeaveGroup, "leave_group", kOfCluster, kNothing, kNeedsCluster | kOfGroupPeer,
     Fields(kBy, kAfter, kProcess), 0)
+
+CMAPSIM_OPERATION(kCancelDispatch, "cancel_dispatch", kOfProcess, kNothing, kOnConnection,
+    kWhose | Fields(kMode), Fields(kDuration))

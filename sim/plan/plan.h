@@ -174,6 +174,7 @@ struct Step {
   int32_t task = 0;      // start, join: from 1
   int32_t signal = 0;    // sigaction, signal: its number on Linux
   bool restart = false;  // sigaction: with SA_RESTART
+  bool orderly = false;  // service, kill: a library's real service gets SIGTERM, not SIGKILL
 
   // initialize: the effective ids with which the client connects. If both are 0, it keeps its own.
   uint32_t user = 0;

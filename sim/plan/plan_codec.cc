@@ -53,13 +53,14 @@ auto MembersOf(Is<Reaction> auto& reaction) {
 auto MembersOf(Is<Step> auto& step) {
   auto& [op, by, after_ns, connection, raw_handle, tracker, raw_track, iterator, raw_iterator, key,
          value, buffer_size, value_len, null_value_len, null_type, track, null_notify, null_output,
-         mode, context, duration_ns, action, on_callback, task, signal, restart, user, group, peer,
-         map, name, node, joined, keys, deleted, partitions, bytes, optional, id] = step;
+         mode, context, duration_ns, action, on_callback, task, signal, restart, orderly, user,
+         group, peer, map, name, node, joined, keys, deleted, partitions, bytes, optional, id] =
+      step;
   return std::tie(op, by, after_ns, connection, raw_handle, tracker, raw_track, iterator,
                   raw_iterator, key, value, buffer_size, value_len, null_value_len, null_type,
                   track, null_notify, null_output, mode, context, duration_ns, action, on_callback,
-                  task, signal, restart, peer, map, name, node, joined, keys, deleted, user, group,
-                  optional, partitions, bytes);
+                  task, signal, restart, orderly, peer, map, name, node, joined, keys, deleted,
+                  user, group, optional, partitions, bytes);
 }
 auto MembersOf(Is<Task> auto& task) {
   auto& [number, steps] = task;

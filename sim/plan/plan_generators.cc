@@ -97,6 +97,7 @@ Value GenShortcutValue(ValueType type) {
 // Some fields depend on the operation and on the actor.
 void GenStepField(StepField field, int depth, Step& step) {
   if (field == StepField::kBy) return;
+  if (field == StepField::kOrderly && step.action != ServiceAction::kKill) return;
   if (field == StepField::kValueLen) {
     step.null_value_len = *gen::arbitrary<bool>();
     if (step.null_value_len || step.op != Op::kGet) return;

@@ -15,6 +15,8 @@ CMAPSIM_FIELD(kPeer, "peer", step.peer, Number(0, kMaxPeer), step.peer != 0,
 CMAPSIM_FIELD(kAfter, "after", step.after_ns, Duration(), step.after_ns,
     "How long to wait before executing the step.")
 CMAPSIM_FIELD(kAction, "action", step.action, Word("action", ServiceActionNames()), true, "")
+CMAPSIM_FIELD(kOrderly, "orderly", step.orderly, Truth(), step.orderly,
+    "Whether `kill` shuts a real service down with SIGTERM.")
 CMAPSIM_FIELD(kConnection, "connection", step.connection, Number(0, kMaxSlot),
     step.connection != 0 || !step.raw_handle, "The number of the slot that holds the connection handle; 0 by default.")
 CMAPSIM_FIELD(kHandle, "handle", step.raw_handle, Handle(), step.raw_handle,

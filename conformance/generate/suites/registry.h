@@ -137,6 +137,10 @@ void AddServicePlans(std::vector<Property>& out);
 void AddThreadPairs(std::vector<Property>& out);
 // The plans of other properties, with further trackers or in other threads.
 void AddOtherActors(std::vector<Property>& out);
+// Two connections that increment or decrement one key at the same time.
+void AddLostUpdates(std::vector<Property>& out);
+// A cancelled dispatch, and an orderly shutdown of the daemon.
+void AddTerminations(std::vector<Property>& out);
 
 // Returns a request of each kind, on a connection to the ordinary map. They change no key that
 // begins with "test.", and leave nothing behind.

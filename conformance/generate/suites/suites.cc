@@ -107,6 +107,8 @@ const std::vector<Property>& EnumeratedProperties() {
     suite::AddServicePlans(all);
     suite::AddThreadPairs(all);
     suite::AddOtherActors(all);
+    suite::AddLostUpdates(all);
+    suite::AddTerminations(all);
     for (Property& property : all) {
       property.live = false;
       property.in_world = true;

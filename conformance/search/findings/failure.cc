@@ -74,6 +74,9 @@ bool FailsToReturn(const History& history, const Operation& call, const Observat
 std::string HeadlineOf(const History& history, const Operation* call, const Observation& seen) {
   if (seen.aspect == ObservationTopic::kLeftovers)
     return "after the last cmap_finalize: " + seen.outcome;
+  if (seen.clause == id::undocumented_shutdown ||
+      seen.clause == id::undocumented_dispatch_cancelled)
+    return seen.detail;
   if (call == nullptr && seen.clause == id::undocumented_recorded_runs)
     return "the trace differs from the recorded trace of corosync";
   if (call == nullptr) return "the outcome of the whole plan is " + seen.outcome;

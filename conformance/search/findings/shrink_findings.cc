@@ -30,11 +30,15 @@ ShrunkPlan ShrinkGenerated(rc::Shrinkable<Plan> generated,
 ShrunkFinding Shrink(const FindingToShrink& finding, const ShrinkCallbacks& shrinking,
                      Clock::time_point deadline) {
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
-  // The generator gets half of the time, because each of its plans may need rehearsals.
+  // The generator gets half of the time, because each of its plans may need rehearsals. It gets
+  // none for a long plan, which mostly consists of steps that the property always writes.
+  constexpr size_t kStepsOfLongPlan = 500;
+  const rc::Shrinkable<Plan> generated = shrinking.generate(finding);
+  const bool is_long = CountSteps(generated.value()) >= kStepsOfLongPlan;
   const Clock::time_point begin = Clock::now();
-  const Clock::time_point half = begin + (deadline - begin) / 2;
+  const Clock::time_point half = is_long ? begin : begin + (deadline - begin) / 2;
   const auto is_spent = [&] { return Clock::now() >= half || shrinking.interrupted(); };
-  ShrunkPlan small = ShrinkGenerated(shrinking.generate(finding), fails, is_spent);
+  ShrunkPlan small = ShrinkGenerated(generated, fails, is_spent);
   // The generator cannot leave out the steps that its property always writes. ShrinkStructure can.
   if (Clock::now() < deadline && !shrinking.interrupted()) {
     ShrunkPlan smaller = ShrinkStructure(small.plan, fails, deadline);

@@ -161,6 +161,16 @@ clauses:
     place: every page
     text: >-
       Whether a signal handler runs promptly if the signal arrives while a call is waiting.
+  - id: undocumented.dispatch.cancelled
+    fails_in: own cases
+    place: cmap_dispatch(3), CS_DISPATCH_BLOCKING
+    text: >-
+      Whether pthread_cancel ends a thread that is waiting in cmap_dispatch.
+  - id: undocumented.shutdown
+    fails_in: own cases
+    place: every page
+    text: >-
+      How the service ends after SIGTERM, while clients have trackers, iterators and pending events.
   - id: undocumented.shared_files_left
     place: cmap_finalize(3)
     text: >-

@@ -21,6 +21,8 @@
 //   tells_first_of_twins     drops the event of a statistic if it has just sent the same one
 //   queues_10000             sends only so many events from the queue of a connection
 //   aborts_at_queue          aborts when it first sends an event from its queue
+//   aborts_at_shutdown       aborts when it unloads a service
+//   hangs_at_shutdown        waits for ever when it unloads a service
 //
 // With event_after_reply it is right: a timer sends each event a millisecond later.
 // So it is with knows_uptime, which ends it unless its clock shows a world's first minutes.
@@ -209,6 +211,13 @@ extern "C" ssize_t qb_ipcs_event_sendv(qb_ipcs_connection_t* c, const iovec* iov
   }
   const iovec whole = {event.data(), event.size()};
   return genuine(c, &whole, 1);
+}
+
+extern "C" void qb_ipcs_destroy(qb_ipcs_service_t* service) {
+  GENUINE(qb_ipcs_destroy);
+  if (Defect() == "aborts_at_shutdown") abort();
+  while (Defect() == "hangs_at_shutdown") pause();
+  genuine(service);
 }
 
 // corosync sends an event from its queue by this function.

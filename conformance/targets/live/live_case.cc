@@ -146,6 +146,19 @@ ErrorOr<void> LiveCase::StartDaemon() {
   return daemon_.Start();
 }
 
+// Another service than corosync may leave SIGTERM its default action.
+void LiveCase::ShutDownDaemon() {
+  if (!daemon_.running()) return;
+  if (daemon_.stopped()) clock_.DaemonContinues();
+  const ZeroCostCalls costs(false);
+  const SeparateWakeups as_client(false);
+  if (!daemon_.ShutDown()) {
+    daemon_ended_by_ = "hang";
+  } else if (daemon_.ended_by() != "exit status 0" && daemon_.ended_by() != "signal SIGTERM") {
+    daemon_ended_by_ = daemon_.ended_by();
+  }
+}
+
 void LiveCase::StopDaemon(bool by_itself) {
   clock_.DaemonStops(by_itself);
   daemon_.Stop();
@@ -485,6 +498,7 @@ ErrorOr<void> LiveCase::ActOnService(const Other& other) {
         return daemon_.stopped() && !HappensOutsideClient(kept.step->op) &&
                kept.due_ns <= MonotonicNow();
       });
+      if (other.step->orderly) ShutDownDaemon();
       daemon_.Kill();
       break;
     case ServiceAction::kStop:

@@ -58,6 +58,8 @@ class LiveCase {
   [[nodiscard]] ErrorOr<void> PrepareKeys(const Plan& plan);
   [[nodiscard]] ErrorOr<void> StartDaemon();
   void StopDaemon(bool by_itself = false);
+  // Ends the daemon with SIGTERM, and notes for the trace if it crashes or hangs.
+  void ShutDownDaemon();
   [[nodiscard]] ErrorOr<void> ReplaceDaemon();
   void CountEndedDaemon();
   [[noreturn]] void RunClient(int channel, const Plan& plan);

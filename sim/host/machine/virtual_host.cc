@@ -48,6 +48,7 @@ void VirtualHost::EnterClient() {
   service_.rings().ProtectUnmapped();
   time_.Progress();
   time_.Expect(Now());
+  still_at_entry_ = time_.calls().still;
   SetClient(Caller::kClient);
 }
 
@@ -220,10 +221,14 @@ bool VirtualHost::IsSkippedLock(LibcCall call) {
 
 // Called when the run has made too many calls or filled the trace. For a short plan, or without
 // progress, that is a livelock. A long plan may really have so much work, so it is allowed more
-// calls, and then ends as a limit.
+// calls, and then ends as a limit. But a single call of a library never has so much work between
+// two callbacks.
 void VirtualHost::HandleCallOrTraceLimit() {
   constexpr size_t kStepsOfLongPlan = 500;
-  if (time_.calls().idle > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan) {
+  const bool spins_in_call =
+      code_ == ClientCode::kLibrary && time_.calls().still > still_at_entry_ + kStillCallsMax / 2;
+  if (time_.calls().idle > kIdleCallsMax || plan_->steps.size() < kStepsOfLongPlan ||
+      spins_in_call) {
     End(EndingKind::kLivelock, trace_.full() ? "trace-full" : "calls");
   }
   if (trace_.full()) End(EndingKind::kLimit, "trace");

@@ -167,9 +167,9 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   bool StartTask(int32_t number, std::function<void()> body) override;
   bool JoinTask(int32_t number) override;
   int32_t RunningTask() override { return tasks_.current().number; }
-  // A plan that forks needs a world, because the child would share no virtual descriptor with its
-  // parent. No call is named as lacking, because the cause is the plan and not the library.
-  void BeforeFork() override { NeedWorld({}); }
+  // A forked child would share no virtual descriptor with its parent, and a library's threads cannot
+  // be cancelled here. No call is named as lacking, because the cause is the plan.
+  void RequireRealProcess() override { NeedWorld({}); }
   void AfterFailedConnect() override {}  // no virtual descriptor has the number 0
   bool OpenFiles() override {
     descriptors_.ReserveNumbersBelow(kFirstFreeDescriptor);
@@ -296,6 +296,7 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   const Plan* plan_ = nullptr;
   uint64_t calls_ = 0;
   uint64_t locks_ = 0;            // beyond kExactLocks
+  uint64_t still_at_entry_ = 0;   // calls at this instant before client code last began to run
   uint64_t fruitless_calls_ = 0;  // uncounted ones in a row, at the instant fruitless_at_ns_
   Nanos fruitless_at_ns_ = 0;
   int next_task_ = 1;

@@ -1,9 +1,11 @@
-// The steps of a client task that concern its process: fork, open_files and sleep. It also
-// watches what the library does to the process.
+// The steps of a client task that concern its process: fork, open_files, cancel_dispatch and sleep.
+// It also watches what the library does to the process.
 //
 // Outside the virtual host, open_files needs a hard limit of 2,012 open files. Otherwise it returns
 // CS_ERR_NO_RESOURCES.
+#include <execinfo.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <signal.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -27,13 +29,35 @@ pid_t ForkChildThatExits() {
   return child;
 }
 
+struct ThreadDispatch {
+  decltype(CmapApi::cmap_dispatch) function;
+  cmap_handle_t handle;
+  cs_dispatch_flags_t mode;
+};
+
+void* DispatchInThread(void* argument) {
+  const ThreadDispatch call = *static_cast<const ThreadDispatch*>(argument);
+  call.function(call.handle, call.mode);
+  return nullptr;
+}
+
+// Returns the error of the join.
+int CancelAndJoin(pthread_t thread, void** result) {
+  constexpr time_t kPatienceSeconds = 10;
+  pthread_cancel(thread);
+  timespec until = {};
+  clock_gettime(CLOCK_MONOTONIC, &until);
+  until.tv_sec += kPatienceSeconds;
+  return pthread_clockjoin_np(thread, result, CLOCK_MONOTONIC, &until);
+}
+
 }  // namespace
 
 // No page says how the child ends, so the trace does not show it.
 void ClientTask::Fork(const Step& step) {
   BeginCall(step).End();
   if (api_.is_driver) return BeginReturn(step, kNotOffered).End();
-  world_.BeforeFork();
+  world_.RequireRealProcess();
   const auto child = static_cast<pid_t>(Call(world_, &ForkChildThatExits));
   // The child is killed if it does not end, because an exit handler may wait for a thread that the
   // child does not have.
@@ -52,6 +76,27 @@ void ClientTask::OpenFiles(const Step& step) {
   // one bits, because zeros there would hide that mistake.
   if (opened) g_stack_filling = UINT64_MAX;
   BeginReturn(step, opened ? CS_OK : CS_ERR_NO_RESOURCES).End();
+}
+
+// A thread that ignores the cancellation stays until the run ends.
+void ClientTask::CancelDispatch(const Step& step) {
+  BeginCallOnConnection(step).Field("mode", DispatchModeName(step.mode)).End();
+  if (api_.is_driver || api_.cmap_dispatch == nullptr) return BeginReturn(step, kNotOffered).End();
+  world_.RequireRealProcess();
+  // glibc loads its unwinder at the first cancellation. Load it now, so that the trace does not show
+  // those calls as the client's.
+  void* frame = nullptr;
+  backtrace(&frame, 1);
+  ThreadDispatch call = {api_.cmap_dispatch, Handle(step),
+                         static_cast<cs_dispatch_flags_t>(step.mode)};
+  pthread_t thread = {};
+  if (Call(world_, &pthread_create, &thread, nullptr, &DispatchInThread, &call) != 0)
+    return BeginReturn(step, CS_ERR_NO_RESOURCES).End();
+  world_.Sleep(step.duration_ns);
+  void* result = nullptr;
+  const bool has_ended = Call(world_, &CancelAndJoin, thread, &result) == 0;
+  const char* const ending = result == PTHREAD_CANCELED ? "cancelled" : "returned";
+  BeginReturn(step, CS_OK).Field("thread", has_ended ? ending : "waits").End();
 }
 
 void ClientTask::Sleep(const Step& step) {

@@ -198,6 +198,8 @@ void ClientTask::RunStep(const Step& step) {
       return Fork(step);
     case Page::kOpenFiles:
       return OpenFiles(step);
+    case Page::kCancelDispatch:
+      return CancelDispatch(step);
     case Page::kService:
     case Page::kSignal:
     case Page::kInput:

@@ -75,8 +75,8 @@ class ClientEnvironment {
   virtual bool JoinTask(int32_t /*number*/) { return false; }
   // The number of the running task.
   [[nodiscard]] virtual int32_t RunningTask() { return 0; }
-  // The client is about to call fork(2), and the child must share its descriptors.
-  virtual void BeforeFork() {}
+  // The client is about to call fork(2) or pthread_cancel(3), which must work as on Linux.
+  virtual void RequireRealProcess() {}
   // cmap_initialize has returned an error. By default, a closed descriptor 0 is opened again.
   virtual void AfterFailedConnect();
   // Takes all free descriptors below kFirstFreeDescriptor, by default with real files. Returns
@@ -205,6 +205,7 @@ class ClientTask {
   void PollStep(const Step& step);
   void Fork(const Step& step);
   void OpenFiles(const Step& step);
+  void CancelDispatch(const Step& step);
 
   const CmapApi& api_;
   ClientEnvironment& world_;

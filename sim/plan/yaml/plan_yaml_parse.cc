@@ -242,6 +242,8 @@ void PlanReader::ReadStepField(StepField field, const YamlNode& node, Step& step
   VisitField(field, step, [&](auto& member, const auto& form) { ReadMember(node, form, member); });
   if (field == StepField::kBy) CheckActor(node, step);
   if (field == StepField::kValue) CheckValue(node, step);
+  if (field == StepField::kOrderly && step.action != ServiceAction::kKill)
+    Fail(node, "\"orderly\" applies only to the action kill");
   if (field == StepField::kKey && !step.key && IsOtherStep(step)) {
     FailExpected(node, "a key (only the client can pass NULL)");
   }

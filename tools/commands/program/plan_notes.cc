@@ -111,6 +111,11 @@ Notes IgnoredSettings(const Plan& plan, const PlanUse& use) {
     notes.push_back(
         NoteOfNoEffect("`clock.jumps`", "it applies only to library tests with a real service"));
   }
+  if (use.service != PlanService::kRealOfLibrary &&
+      std::ranges::any_of(StepsById(plan), &Step::orderly)) {
+    notes.push_back(
+        NoteOfNoEffect("`orderly`", "it applies only to library tests with a real service"));
+  }
   const bool is_of_library = !std::ranges::all_of(plan.steps, &IsOtherStep);
   if (plan.watch_process && !is_of_library)
     notes.push_back(NoteOfNoEffect("`watch_process`", "it applies only to library tests"));

@@ -31,6 +31,13 @@ prints 'a case could not be prepared: '
 # The keys of a case are deleted by an iteration.
 check 1 endless_iteration cmap_iter_next.next 3
 
+test_case 'a daemon must exit after SIGTERM'
+check 0 none undocumented.shutdown 750
+check 1 aborts_at_shutdown undocumented.shutdown 750
+says 'after SIGTERM, the service ends with signal SIGABRT'
+check 1 hangs_at_shutdown undocumented.shutdown 750
+says 'the service does not exit after SIGTERM'
+
 test_case 'a daemon that exceeds the memory limit during a case ends the check'
 daemon 'grow 40'
 expect 2 'corosync used more than 100 MiB of memory; --memory-limit=SIZE' \

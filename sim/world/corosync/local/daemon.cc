@@ -328,6 +328,18 @@ void Daemon::NoteEnd() {
                                   : "exit status " + std::to_string(WEXITSTATUS(status));
 }
 
+bool Daemon::ShutDown() {
+  using Clock = std::chrono::steady_clock;
+  const auto deadline = Clock::now() + std::chrono::seconds(30);
+  process_.Terminate();
+  Continue();
+  while (running() && Clock::now() < deadline)
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+  const bool has_ended = !running();
+  Kill();
+  return has_ended;
+}
+
 void Daemon::Kill() {
   if (!running()) return;
   process_.Apply(ServiceAction::kKill);

@@ -71,6 +71,9 @@ class Daemon {
   [[nodiscard]] ErrorOr<void> WaitUntilReady();
   // Without knet, corosync gets the transport udpu. A change kills the daemon.
   void UseKnet(bool uses_knet);
+  // Sends SIGTERM, and waits for the daemon to end; ended_by() then says how. Returns false if it
+  // had to be killed, because it was still running after 30 seconds.
+  [[nodiscard]] bool ShutDown();
   void Kill();      // SIGKILL; it is gone when this returns
   void Stop();      // SIGSTOP; it stands still when this returns
   void Continue();  // SIGCONT
