@@ -12,8 +12,8 @@ exports_files(["defs.bzl"])
 
 embed_texts(
     name = "votequorum_texts",
-    srcs = ["//conformance/spec:votequorum.yaml"],
-    symbol = "kVotequorumTexts",
+    srcs = ["//conformance/spec:votequorum.packed"],
+    symbol = "kPackedVotequorum",
 )
 
 embed_texts(

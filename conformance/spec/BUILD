@@ -2,7 +2,7 @@
 # its sentences of earlier releases stay in earlier/. errno_codes.h has the codes that an errno may
 # give.
 
-load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
+load("//tools/bazel:component.bzl", "cc_binary", "cc_component", "cc_component_tests", "cc_library")
 load(":embed.bzl", "embed_texts")
 
 package(default_visibility = ["//visibility:public"])
@@ -14,9 +14,10 @@ exports_files([
 
 # Files that the component has in itself, by their names in its code.
 TEXTS = {
-    "kClauseTexts": ":clauses",
     "kErrorPlanTexts": "//fixtures/plans:errors",
     "kExpectationTexts": "//fixtures/expectations:corosync.yaml",
+    "kPackedClauses": ":clauses.packed",
+    "kPackedExpectations": ":expectations.packed",
     "kRecordedPlanTexts": "//fixtures/plans:recorded",
 }
 
@@ -31,8 +32,43 @@ cc_component(
     srcs = [":" + symbol for symbol in TEXTS],
     hdrs = ["clause_ids.h"],
     as_one = True,
-    deps = ["//sim/plan"],
+    without = [
+        "pack_yaml_main.cc",
+        "packed_yaml.cc",
+    ],
+    deps = [
+        ":packed_yaml",
+        "//sim/plan",
+    ],
 )
+
+cc_library(
+    name = "packed_yaml",
+    srcs = ["packed_yaml.cc"],
+    hdrs = ["packed_yaml.h"],
+    deps = ["//sim/core"],
+)
+
+cc_binary(
+    name = "pack_yaml",
+    srcs = ["pack_yaml_main.cc"],
+    deps = [":packed_yaml"],
+)
+
+# The program is in `srcs`, because as a tool it would need a second build of //sim/core.
+[genrule(
+    name = "pack_" + name,
+    srcs = [
+        files,
+        ":pack_yaml",
+    ],
+    outs = [name + ".packed"],
+    cmd = "LSAN_OPTIONS=detect_leaks=0 $(location :pack_yaml) $(locations {}) >$@".format(files),
+) for name, files in [
+    ("clauses", ":clauses"),
+    ("expectations", "//fixtures/expectations:corosync.yaml"),
+    ("votequorum", "votequorum.yaml"),
+]]
 
 filegroup(
     name = "clauses",

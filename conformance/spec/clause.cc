@@ -5,13 +5,14 @@
 
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/embedded.h"
+#include "conformance/spec/packed_yaml.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/yaml_tree.h"
 
 namespace cmapsim {
 inline namespace spec {
 
-extern const EmbeddedTexts kClauseTexts;
+extern const EmbeddedTexts kPackedClauses;
 
 namespace {
 
@@ -19,7 +20,6 @@ constexpr std::string_view kHeader = "cmap.h.";
 constexpr std::string_view kShortcuts = ".shortcuts.";
 constexpr std::string_view kSharedFile = "shared.yaml";
 constexpr std::string_view kLevels[] = {"must", "should", "undocumented"};  // by ClauseLevel
-constexpr size_t kDepthOfRows = 6;  // a list in a row of an entry
 
 // Returns "cmap_get" for "cmap_get(3)", and "cmap.h" for "corosync/cmap.h".
 std::string BareName(const std::string& page) {
@@ -155,27 +155,26 @@ std::vector<const Clause*> MatchingClauses(const std::vector<Clause>& clauses,
 
 std::string_view ClauseLevelName(ClauseLevel level) { return kLevels[static_cast<size_t>(level)]; }
 
-ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& files) {
+ErrorOr<ClauseRegister> ClauseRegister::Load(const YamlNode& files) {
   ClauseRegister all;
-  const auto lists = std::ranges::find(files, kSharedFile, &EmbeddedText::name);
-  const auto shared = lists == files.end() ? YamlNode() : ReadYaml(lists->text, lists->name);
-  if (!shared) return Error(shared.error());
-  for (const EmbeddedText& file : files) {
-    if (file.name == kSharedFile) continue;
-    const auto root = ReadYaml(file.text, file.name, kDepthOfRows);
-    if (!root) return Error(root.error());
-    FieldReader fields(*root, file.name);
+  const YamlNode none;
+  const YamlNode* const lists = FieldReader(files, "").Find(kSharedFile);
+  const YamlNode& shared = lists == nullptr ? none : *lists;
+  for (size_t i = 0; i + 1 < files.children.size(); i += 2) {
+    const std::string& file_name = files.children[i].text;
+    if (file_name == kSharedFile) continue;
+    FieldReader fields(files.children[i + 1], file_name);
     const std::string page = fields.TextOr("page", "");
     const std::string level = fields.TextOr("level", "must");
     const Pages pages = ReadFailsIn(fields, std::nullopt);
     for (const YamlNode* entry : fields.Maps("clauses")) {
-      const std::vector<YamlNode> nodes = ClausesOf(*entry, *shared, page);
+      const std::vector<YamlNode> nodes = ClausesOf(*entry, shared, page);
       if (nodes.empty())
         fields.RefuseAt(*entry,
                         "the entry defines no clause; \"each\" must be a non-empty list, and "
                         "\"shared\" must name a list in shared.yaml");
       for (const YamlNode& node : nodes) {
-        auto clause = ReadClause(node, page, level, pages, file.name);
+        auto clause = ReadClause(node, page, level, pages, file_name);
         if (!clause) return Error(clause.error());
         if (all.Find(clause->id) != nullptr) return Error("duplicate clause " + clause->id);
         all.clauses_.push_back(std::move(*clause));
@@ -190,7 +189,7 @@ ErrorOr<ClauseRegister> ClauseRegister::Load(const std::vector<EmbeddedText>& fi
 }
 
 const ClauseRegister& ClauseRegister::Get() {
-  static const ClauseRegister instance = Embedded(Load({kClauseTexts.begin(), kClauseTexts.end()}));
+  static const ClauseRegister instance = Embedded(Load(UnpackYaml(kPackedClauses.front().text)));
   return instance;
 }
 

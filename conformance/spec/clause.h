@@ -39,6 +39,7 @@
 
 #include "conformance/spec/embedded.h"
 #include "sim/core/error_or.h"
+#include "sim/core/yaml_tree.h"
 #include "sim/plan/plan.h"
 
 namespace cmapsim {
@@ -81,8 +82,8 @@ class ClauseRegister {
   [[nodiscard]] std::vector<const Clause*> Select(std::string_view pattern) const;
   [[nodiscard]] const std::vector<Clause>& clauses() const { return clauses_; }
 
-  // Reads files of clauses. The error says what is wrong with them.
-  [[nodiscard]] static ErrorOr<ClauseRegister> Load(const std::vector<EmbeddedText>& files);
+  // Reads a map from the names of files to their trees. The error says what is wrong with them.
+  [[nodiscard]] static ErrorOr<ClauseRegister> Load(const YamlNode& files);
 
  private:
   ClauseRegister() = default;

@@ -16,6 +16,7 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/output_for_test.h"
+#include "conformance/spec/packed_yaml.h"
 #include "conformance/written/error_codes.h"
 
 namespace cmapsim {
@@ -231,8 +232,8 @@ TEST(ClausesTest, BelongToAFunction) {
 }
 
 std::string ErrorOf(const std::string& clauses) {
-  const std::string text = "clauses:\n" + clauses;
-  const auto loaded = ClauseRegister::Load({{"some.yaml", text}});
+  const auto files = ReadYaml("some.yaml:\n clauses:\n" + clauses, "", kDepthOfRows + 1);
+  const auto loaded = ClauseRegister::Load(files.value());
   return loaded ? "none" : loaded.error();
 }
 

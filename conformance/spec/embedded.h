@@ -1,6 +1,6 @@
 // Texts that are compiled in (see embed.bzl).
 //
-//   for (const EmbeddedText& text : kClauseTexts) Parse(text.text, text.name);
+//   for (const EmbeddedText& text : kErrorPlanTexts) Parse(text.text, text.name);
 #pragma once
 
 #include <cstdio>

@@ -7,6 +7,7 @@
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/earlier/situation_sentences.h"
 #include "conformance/spec/embedded.h"
+#include "conformance/spec/packed_yaml.h"
 #include "conformance/spec/releases/known_releases.h"
 #include "conformance/spec/versions.h"
 #include "conformance/spec/yaml_fields.h"
@@ -23,6 +24,7 @@ namespace cmapsim {
 inline namespace spec {
 
 extern const EmbeddedTexts kExpectationTexts;
+extern const EmbeddedTexts kPackedExpectations;
 
 namespace {
 
@@ -362,10 +364,10 @@ const Expectation* Expectations::Find(std::string_view clause, const Situation& 
   return nullptr;
 }
 
-ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view file_name) {
-  const auto root = ReadYaml(text, file_name);
-  if (!root) return Error(root.error());
-  FieldReader fields(*root, file_name);
+namespace {
+
+ErrorOr<Expectations> ReadExpectationsFile(const YamlNode& root, std::string_view file_name) {
+  FieldReader fields(root, file_name);
   Expectations all;
   all.target = fields.Text("target");
   const auto compatible = ParseTruth(fields.TextOr("compatible", "yes"));
@@ -394,12 +396,21 @@ ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view f
   return all;
 }
 
+}  // namespace
+
+ErrorOr<Expectations> LoadExpectations(std::string_view text, std::string_view file_name) {
+  const auto root = ReadYaml(text, file_name);
+  if (!root) return Error(root.error());
+  return ReadExpectationsFile(*root, file_name);
+}
+
 std::string_view CorosyncExpectationsText() { return kExpectationTexts.front().text; }
 
 const Expectations& CorosyncExpectations() {
-  static const Expectations instance =
-      Embedded(LoadExpectations(kExpectationTexts.front().text, kExpectationTexts.front().name))
-          .Shipped();
+  static const Expectations instance = [] {
+    const YamlNode files = UnpackYaml(kPackedExpectations.front().text);
+    return Embedded(ReadExpectationsFile(files.children[1], files.children[0].text)).Shipped();
+  }();
   return instance;
 }
 

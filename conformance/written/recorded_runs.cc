@@ -118,6 +118,11 @@ WrittenCase CompareWithRecording(const WrittenPlan& plan, std::string_view recor
 
 ErrorOr<std::vector<WrittenCase>> RunRecordedPlans(Target& target,
                                                    const WrittenCaseOptions& options) {
+  // Parsing these plans takes longer than many tests of cmap_test, which select none of them.
+  const auto is_selected = [&options](const WrittenPlan& file) {
+    return options.SelectsProperty(RecordedCase(file).property) || options.JudgesPlan(file.path);
+  };
+  if (std::ranges::none_of(PlansIn("recorded"), is_selected)) return std::vector<WrittenCase>();
   static const ParsedPlans plans = ParseAll(PlansIn("recorded"));
   const TargetInfo& info = target.info();
   std::vector<WrittenCase> cases;

@@ -49,6 +49,10 @@ std::vector<WrittenPlan> TracedPlans() {
 ErrorOr<std::vector<PlanTrace>> TracesOfPlans(Target& target, const WrittenCaseOptions& options,
                                               std::vector<WrittenCase>& cases) {
   constexpr int kMostHangs = 2;
+  const auto is_selected = [&options](const WrittenPlan& file) {
+    return options.SelectsProperty(PropertyOfPlan(file.path));
+  };
+  if (std::ranges::none_of(TracedPlans(), is_selected)) return std::vector<PlanTrace>();
   static const ParsedPlans plans = ParseAll(TracedPlans());
   std::vector<PlanTrace> traces;
   const ClauseFilter asked(options.clause_glob);

@@ -37,5 +37,20 @@ std::string PackageOf(const std::string& path) {
   return {};
 }
 
+// A package that is installed for several architectures has the same version in all.
+std::string VersionOfPackage(std::string_view package) {
+  static const std::string status = "\n" + ReadWhole("/var/lib/dpkg/status").value_or("");
+  const std::string head = "\nPackage: " + std::string(TakeTo(package, ":")) + "\n";
+  constexpr std::string_view kVersion = "\nVersion: ";
+  for (size_t at = 0; (at = status.find(head, at)) != status.npos; ++at) {
+    std::string_view entry = std::string_view(status).substr(at, status.find("\n\n", at) - at);
+    const size_t version = entry.find(kVersion);
+    if (version == entry.npos || entry.find(" config-files\n") != entry.npos) continue;
+    entry.remove_prefix(version + kVersion.size());
+    return std::string(TakeTo(entry, "\n"));
+  }
+  return {};
+}
+
 }  // namespace core
 }  // namespace cmapsim

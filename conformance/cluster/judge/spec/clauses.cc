@@ -1,5 +1,6 @@
 #include "conformance/cluster/judge/spec/clauses.h"
 
+#include "conformance/spec/packed_yaml.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
@@ -7,7 +8,7 @@
 namespace cmapsim {
 inline namespace cluster {
 
-extern const EmbeddedTexts kVotequorumTexts;
+extern const EmbeddedTexts kPackedVotequorum;
 
 std::span<const ClusterClause> ClusterClauses() {
   using enum JudgedWhen;
@@ -136,7 +137,7 @@ std::span<const ClusterClause> ClusterClauses() {
 
 const ClauseRegister& VotequorumClauses() {
   static const ClauseRegister instance =
-      Embedded(ClauseRegister::Load({kVotequorumTexts.begin(), kVotequorumTexts.end()}));
+      Embedded(ClauseRegister::Load(UnpackYaml(kPackedVotequorum.front().text)));
   return instance;
 }
 

@@ -10,7 +10,6 @@
 #include <climits>
 #include <cstdlib>
 #include <filesystem>
-#include <map>
 #include <optional>
 #include <sstream>
 #include <string_view>
@@ -131,20 +130,10 @@ std::string UpstreamVersion(const std::string& debian_version) {
 }
 
 std::vector<std::string> PackageVersions(const std::vector<std::string>& paths) {
-  std::vector<std::string> packages;
-  std::vector<std::string> query = {"dpkg-query", "-W", "-f=${binary:Package} ${Version}\\n"};
-  const size_t options = query.size();
-  for (const std::string& path : paths) {
-    if (!packages.emplace_back(PackageOf(path)).empty()) query.push_back(packages.back());
-  }
-  std::map<std::string, std::string> of_package;
-  std::istringstream lines(query.size() > options ? OutputOf(query).value_or("") : "");
-  for (std::string package, version; lines >> package >> version;)
-    of_package[package] = UpstreamVersion(version);
   std::vector<std::string> versions;
-  for (size_t i = 0; i < paths.size(); ++i) {
-    const auto found = of_package.find(packages[i]);
-    versions.push_back(found != of_package.end() ? found->second : VersionForPkgConfig(paths[i]));
+  for (const std::string& path : paths) {
+    const std::string version = VersionOfPackage(PackageOf(path));
+    versions.push_back(version.empty() ? VersionForPkgConfig(path) : UpstreamVersion(version));
   }
   return versions;
 }
