@@ -15,6 +15,10 @@ sh_test(
         "@system//:corosync_daemon",
         "@system//:libcmap",
     ],
-    tags = NO_SANITIZER + ["external"],
+    # It uses all processors, so Bazel runs fewer tests beside it.
+    tags = NO_SANITIZER + [
+        "cpu:2",
+        "external",
+    ],
     visibility = ["//visibility:public"],
 )

@@ -58,6 +58,7 @@ cc_binary(
     srcs = [
         "//tools/commands/core:gtest/cmap_test_main.cc",
         "//tools/commands/core:gtest/gtest_output.cc",
+        "//tools/commands/core:gtest/test_pool.cc",
     ],
     data = FOR_CHECK,
     deps = [

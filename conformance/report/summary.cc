@@ -265,16 +265,9 @@ class Summary {
   }
 
   void WriteNextStep() {
-    const auto keeps_pages = [](const TargetReport& report) {
-      return std::ranges::none_of(report.results,
-                                  [](const Result& one) { return IsFinding(one.verdict); });
-    };
     out_ += "\n";
-    if (std::ranges::all_of(reports_, keeps_pages)) {
-      out_ +=
-          "The target conforms to the manual pages, and differs from corosync only in undocumented "
-          "behaviour. To allow this, put `compatible: no` in your expectations file.\n";
-    }
+    if (std::ranges::all_of(reports_, &KeepsManualPages))
+      out_ += std::string(kOnlyUndocumentedDiffers) + "\n";
     out_ +=
         "next: fix the first cause or, if the behaviour is intended, record it in an "
         "--expectations file: " +

@@ -7,6 +7,7 @@
 // Clauses and situations are stored as ids, because files of other versions may have other ones.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <map>
@@ -203,6 +204,16 @@ struct TargetReport {
 
 // Tells whether the target does not conform: a clause fails or passes unexpectedly.
 [[nodiscard]] bool IsBad(const TargetReport& report);
+
+// Tells whether the target has no finding except differences in undocumented behaviour.
+[[nodiscard]] inline bool KeepsManualPages(const TargetReport& report) {
+  return std::ranges::none_of(report.results,
+                              [](const Result& one) { return IsFinding(one.verdict); });
+}
+// What a user is told if all targets keep the manual pages, and still do not conform.
+inline constexpr std::string_view kOnlyUndocumentedDiffers =
+    "The target conforms to the manual pages, and differs from corosync only in undocumented "
+    "behaviour. To allow this, put `compatible: no` in your expectations file.";
 
 // Tells whether `a` is strictly worse than `b`.
 [[nodiscard]] inline bool IsGraver(Verdict a, Verdict b) { return a != b && Worse(a, b) == a; }

@@ -25,6 +25,12 @@ inline void SleepReally(Nanos duration_ns) {
   }
 }
 
+// Counts the CPUs that this thread may use.
+[[nodiscard]] inline int CountUsableCpus() {
+  cpu_set_t allowed;
+  return sched_getaffinity(0, sizeof allowed, &allowed) == 0 ? CPU_COUNT(&allowed) : 1;
+}
+
 // Chooses a CPU for the parallel job with this index, round-robin among those that this thread may
 // use. Returns -1 if `job` is negative or the affinity cannot be read.
 [[nodiscard]] inline int CpuForJob(int job) {

@@ -16,6 +16,8 @@ suite 0 '*ONE_NONBLOCKING*' --gtest_list_tests
 prints $'live_socket.\n  dispatch/ONE_NONBLOCKING/'
 suite 0 simulated_shm.dispatch/ONE/deleted_tracker
 prints 'known departure from cmap_dispatch.one: '
+suite 0 'simulated_*.dispatch/ONE/deleted_tracker'
+[[ -z $(grep '^known departure' <<<"$out" | sort | uniq -d) ]] || fail "$last" 'a departure is printed twice'
 suite 0 simulated_shm.enumerated/without_knet
 prints 'nothing was judged'
 suite 2 no.such.test
@@ -64,6 +66,13 @@ test_case 'a new directory for the results is writable under any umask'
 ends 0 sh -c "umask 277; exec tools/cmap_test --gtest_filter=$one --gtest_output=xml:$work/own/result.xml"
 [[ $(stat -c %a "$work/own") == 700 ]] || fail "$last" 'expected a directory with the mode 700'
 
+test_case 'the output is the same for any number of jobs'
+for jobs in 1 3; do
+  suite 0 'simulated_*.dispatch/ONE/*pending' --jobs=$jobs --gtest_repeat=2 --gtest_shuffle --gtest_random_seed=5
+  sed 's/ ([0-9]* ms[a-z ]*)//' <<<"$out" >"$work/jobs-$jobs"
+done
+ends 0 diff "$work"/jobs-{1,3}
+
 test_case 'RC_PARAMS sets the number of cases'
 RC_PARAMS='max_success=7 noshrink=1' suite 0 $one
 says 'noshrink=1 has no effect'
@@ -76,6 +85,8 @@ plant() {
 #define _GNU_SOURCE
 #include <corosync/cmap.h>
 #include <dlfcn.h>
+#include <semaphore.h>
+#include <sys/stat.h>
 static __typeof__(cmap_dispatch) *genuine;
 __attribute__((constructor)) static void find(void) { genuine = dlsym(RTLD_NEXT, "cmap_dispatch"); }
 cs_error_t cmap_dispatch(cmap_handle_t handle, cs_dispatch_flags_t mode) {
@@ -103,6 +114,24 @@ says 'there is no library in '
 plant 'result = CS_ERR_NO_SPACE'
 suite 1 $one --corosync-library-dir="$work/empty" --library="$work/planted.so"
 
+test_case 'the output ends with the failure, also after --gtest_fail_fast'
+for option in --gtest_fail_fast --jobs=2; do
+  suite 1 'simulated_shm.dispatch/ONE/*pending' --library="$work/planted.so" $option
+  [[ $(tail -n 3 <<<"$out") == *'replay: '* ]] || fail "$last" "the last lines: $(tail -n 3 <<<"$out")"
+  [[ $out != *SKIPPED* && $out != *'compatible: no'* ]] || fail "$last" "$out"
+done
+
+test_case 'a difference in undocumented behaviour comes with the way to accept it'
+plant 'umask(0117)'
+suite 1 simulated_shm.enumerated/signal_in_wait --library="$work/planted.so"
+prints 'compatible: no'
+
+test_case 'a long case in which a call spins is shrunk'
+plant 'sem_t s; sem_init(&s, 0, 0); while (mode == CS_DISPATCH_ALL) { sem_post(&s); sem_wait(&s); }'
+RC_PARAMS=max_success=1 suite 1 simulated_shm.boundaries/values --library="$work/planted.so"
+prints 'never returns: livelock'
+[[ ! $out =~ [0-9]{3}' more lines' ]] || fail "$last" "$out"
+
 test_case 'the results are well-formed, whatever bytes a library prints'
 plant 'extern long write(); write(2, "ung\374ltig \357\277\276\n", 13); __builtin_trap()'
 for format in xml json; do
@@ -125,6 +154,7 @@ for target in simulated_socket live_shm; do
   prints 'found with seed 5'
   [[ $out != *SKIPPED* ]] || continue
   out=${out##*RUN}
+  out=${out%%'[  FAILED  ]'*}
   prints 'cmap_dispatch(ONE) crashes with SIGSEGV'
   prints 'violates cmap_dispatch.'
   prints $'stack:\n  in cmap_dispatch at '

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
@@ -24,12 +25,15 @@
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/targets/replay_command.h"
 #include "conformance/written/written_cases.h"
+#include "sim/core/lists.h"
 #include "sim/core/process/process.h"
+#include "sim/core/real_machine.h"
 #include "sim/core/text.h"
 #include "tools/commands/core/command.h"
 #include "tools/commands/core/command_start.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/gtest/gtest_output.h"
+#include "tools/commands/core/gtest/test_pool.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/options/option_rules.h"
 #include "tools/commands/core/output.h"
@@ -41,37 +45,29 @@ namespace cmapsim {
 inline namespace tools {
 namespace {
 
-// How one test has ended.
-struct TestEnd {
-  enum Kind : uint8_t { kPassed, kSkipped, kFailed, kNotJudged };
-  Kind kind = kPassed;
-  std::string reason = {};      // why it has not passed
-  std::string departures = {};  // a line for each known departure that it has met
-  int64_t cases = 0;
+// The target that one job has open. A job closes it when it gets a test of another target.
+struct OpenTarget {
+  const PlannedTarget* planned = nullptr;
+  std::optional<ErrorOr<TargetChecker>> checker;
+  std::map<const Property*, int64_t> shares;  // the cases of each property in a check
 };
 
-// A test, which GoogleTest runs unless the filter or the shard leaves it out.
-struct KnownTest {
-  const testing::TestInfo* info;
-  std::function<TestEnd()> run;
-
-  [[nodiscard]] std::string name() const {
-    return fmt::format("{}.{}", info->test_suite_name(), info->name());
-  }
-};
-
-// What the tests of all targets share.
+// What the tests of all targets share. The jobs change only `open` and `shrink_ms`.
 struct Session {
   uint64_t seed = 1;
   int64_t cases = 0;  // of each property; 0: its share in a check
   std::string findings;
   std::string outputs;  // the directory that Bazel packs after the test; empty: there is none
-  // The time that is left for shrinking. A test may use a tenth of it, because one defect can fail
+  // The time that is left for shrinking. A test may use a third of it, because one defect can fail
   // hundreds of tests.
-  std::chrono::milliseconds shrink_time{30'000};
+  std::atomic<int64_t> shrink_ms = 30'000;
+  std::vector<OpenTarget> open;      // by job
   std::vector<TargetReport> tables;  // only the cells of the table of cmap_dispatch
-  std::vector<KnownTest> tests;
+  std::deque<KnownTest> tests;
   std::map<TestEnd::Kind, std::string> reasons;  // of the first test that has ended in each way
+  std::set<std::string> departures;              // that have been printed
+  std::vector<std::pair<std::string, TestEnd>> failures;  // with the names of their tests
+  TestPool pool;
 };
 
 ErrorOr<void> ReadRapidCheckParameters(Session& session) {
@@ -125,61 +121,80 @@ std::vector<PlannedTarget> WithSuiteNamedByFilter(std::vector<PlannedTarget> tar
   return targets;
 }
 
-// Runs a test, and tells GoogleTest how it has ended.
+// The XML still lists each remaining test, but a line for each would hide the failures.
+void StopPrintingTests() {
+  testing::TestEventListeners& listeners = testing::UnitTest::GetInstance()->listeners();
+  delete listeners.Release(listeners.default_result_printer());
+}
+
+// Tells GoogleTest how a test has ended.
 class Test : public testing::Test {
  public:
-  Test(Session& session, std::function<TestEnd()> run) : session_(session), run_(std::move(run)) {}
+  Test(Session& session, const KnownTest& test) : session_(session), test_(test) {}
 
   void TestBody() override {
-    TestEnd end = Interrupted() ? TestEnd() : run_();
+    TestEnd end = session_.pool.Await(test_);
     if (Interrupted() && end.kind != TestEnd::kFailed) {
-      // The XML still lists each remaining test, but a line for each would hide the failures.
-      testing::TestEventListeners& listeners = testing::UnitTest::GetInstance()->listeners();
-      delete listeners.Release(listeners.default_result_printer());
+      StopPrintingTests();
       end = {TestEnd::kSkipped, std::string(kInterrupted)};
     }
     session_.reasons.try_emplace(end.kind, end.reason);
+    if (end.table) session_.tables.push_back(*std::move(end.table));
     if (end.cases > 0) RecordProperty("cases", std::to_string(end.cases));
-    std::fputs(end.departures.c_str(), stdout);
+    for (const std::string& line : end.departures) {
+      if (session_.departures.insert(line).second) std::puts(line.c_str());
+    }
     if (end.kind == TestEnd::kSkipped) GTEST_SKIP() << end.reason;
-    if (end.kind != TestEnd::kPassed) FAIL() << end.reason;
+    if (end.kind == TestEnd::kPassed) return;
+    if (GTEST_FLAG_GET(fail_fast)) StopPrintingTests();
+    ADD_FAILURE() << end.reason;
+    session_.failures.emplace_back(test_.name(), std::move(end));
   }
 
  private:
   Session& session_;
-  std::function<TestEnd()> run_;
+  const KnownTest& test_;
 };
 
-// The tests of one target, which the first of them opens.
+// The tests of one target. Each job opens the target for the first of them that it runs.
 class TargetTests {
  public:
   TargetTests(const PlannedTarget& planned, Session& session)
       : planned_(planned), session_(session) {}
 
   void Register() {
-    for (const Property* property : EveryProperty())
-      Register(TestNameOf(property->name, property->mode), [=, this] { return Run(*property); });
+    for (const Property* property : EveryProperty()) {
+      Register(TestNameOf(property->name, property->mode),
+               [=, this](OpenTarget& target) { return Run(*property, target); });
+    }
     for (const WrittenGroup& group : WrittenGroups()) {
       if (group.runs_live || !planned_.runner.generate.live)
-        Register(TestNameOf(group.name), [=, this] { return Run(group); });
+        Register(TestNameOf(group.name),
+                 [=, this](OpenTarget& target) { return Run(group, **target.checker); });
     }
   }
 
  private:
-  void Register(const std::string& name, const std::function<TestEnd()>& body) {
-    const auto run = [=, this]() -> TestEnd {
+  void Register(const std::string& name, const std::function<TestEnd(OpenTarget&)>& body) {
+    KnownTest& test = session_.tests.emplace_back();
+    test.run = [=, this](size_t job) -> TestEnd {
+      if (Interrupted()) return {};
       if (!planned_.why_not.empty()) return {TestEnd::kSkipped, planned_.why_not};
-      if (!checker_) checker_ = Open();
-      if (!*checker_) return {TestEnd::kNotJudged, "not judged: " + checker_->error()};
-      return body();
+      OpenTarget& target = session_.open[job];
+      if (target.planned != &planned_) {
+        target = {&planned_, std::nullopt, {}};
+        target.checker = Open(target.shares);
+      }
+      if (!*target.checker) return {TestEnd::kNotJudged, "not judged: " + target.checker->error()};
+      return body(target);
     };
-    const testing::TestInfo* const info =
+    test.runs_alone = planned_.runner.generate.live && !planned_.runner.generate.in_world;
+    test.info =
         testing::RegisterTest(SuiteOf(planned_).c_str(), name.c_str(), nullptr, nullptr, __FILE__,
-                              __LINE__, [=, this] { return new Test(session_, run); });
-    session_.tests.push_back({info, run});
+                              __LINE__, [this, &test] { return new Test(session_, test); });
   }
 
-  ErrorOr<TargetChecker> Open() {
+  ErrorOr<TargetChecker> Open(std::map<const Property*, int64_t>& shares) const {
     RunnerOptions options = planned_.runner;
     options.threads = 1;
     options.seed = session_.seed;
@@ -189,70 +204,72 @@ class TargetTests {
     options.keeps_one_plan = true;
     options.findings_directory = session_.findings;
     options.say = [](const std::string& line) { Inform(line); };
-    options.interrupted = &Interrupted;
+    options.interrupted = [this] { return Interrupted() || session_.pool.is_ending(); };
     auto opened = TargetChecker::Open(options);
     if (!opened) return opened;
     if (std::ranges::count(opened->info().lacking_functions, "cmap_initialize") > 0)
       return Error("the target has no cmap_initialize, which almost every case needs");
     for (const SearchJob& job : ChooseJobs(AllProperties(), opened->options(), opened->info()).jobs)
-      shares_[job.property] = job.cases;
+      shares[job.property] = job.cases;
     return opened;
   }
 
-  TargetChecker& checker() { return **checker_; }
-
-  TestEnd Run(const Property& property) {
-    RunnerOptions options = checker().options();
-    options.cases = session_.cases > 0 ? session_.cases : shares_[&property];
+  TestEnd Run(const Property& property, OpenTarget& target) const {
+    RunnerOptions options = (*target.checker)->options();
+    options.cases = session_.cases > 0 ? session_.cases : target.shares[&property];
     if (property.small_plans) options.enumerated = {&property, 1};
-    return Check(&property, options);
+    return Check(**target.checker, &property, options);
   }
 
-  TestEnd Run(const WrittenGroup& group) {
-    RunnerOptions options = checker().options();
+  TestEnd Run(const WrittenGroup& group, TargetChecker& checker) const {
+    RunnerOptions options = checker.options();
     options.clause_glob = group.clause_glob;
     options.written_cases = [&group](Target& target, WrittenCaseOptions asked) {
       if (asked.group.empty()) asked.group = group.name;
       return RunWrittenCases(target, asked);
     };
-    // A written plan gets a result only if it breaks a clause. So record whether any plan was
-    // judged, to distinguish a passing test from a skipped one.
-    options.judge = [this](auto&&... run) {
-      std::vector<Observation> seen = planned_.runner.judge(run...);
-      has_judged_plan_ = has_judged_plan_ || !seen.empty();
-      return seen;
-    };
-    return Check(nullptr, options);
+    return Check(checker, nullptr, options);
   }
 
   // `property` is null for written cases.
-  TestEnd Check(const Property* property, RunnerOptions& options) {
+  TestEnd Check(TargetChecker& checker, const Property* property, RunnerOptions& options) const {
     std::vector<Property> properties;
     if (property != nullptr && !property->small_plans) properties = {*property};
-    has_judged_plan_ = false;
-    options.shrink_limit = session_.shrink_time / 10;
-    const auto report = checker().Check(properties, options);
+    // A written plan gets a result only if it breaks a clause. So record whether any plan was
+    // judged, to distinguish a passing test from a skipped one.
+    bool has_judged_plan = false;
+    options.judge = [&](auto&&... run) {
+      std::vector<Observation> seen = planned_.runner.judge(run...);
+      has_judged_plan = has_judged_plan || (property == nullptr && !seen.empty());
+      return seen;
+    };
+    options.shrink_limit = std::chrono::milliseconds(std::max<int64_t>(session_.shrink_ms, 0) / 3);
+    const auto report = checker.Check(properties, options);
     if (!report) return {TestEnd::kNotJudged, "not judged: " + report.error()};
-    session_.shrink_time -= std::min(report->shrink_time, options.shrink_limit);
-    TargetReport& cells = session_.tables.emplace_back();
+    session_.shrink_ms -= std::min(report->shrink_time, options.shrink_limit).count();
+    TestEnd end = TestEndOfReport(*report, property, has_judged_plan);
+    end.cases = report->cases + report->cases_enumerated + report->cases_written;
+    TargetReport& cells = end.table.emplace();
     cells.target = report->target;
     cells.claims_compatibility = report->claims_compatibility;
     cells.dispatch_modes = report->dispatch_modes;
-    TestEnd end = TestEndOfReport(*report, property);
-    end.cases = report->cases + report->cases_enumerated + report->cases_written;
     return end;
   }
 
   // A test that has judged nothing is skipped.
-  [[nodiscard]] TestEnd TestEndOfReport(const TargetReport& report,
-                                        const Property* property) const {
-    if (IsBad(report)) return {TestEnd::kFailed, FailureText(report)};
+  [[nodiscard]] TestEnd TestEndOfReport(const TargetReport& report, const Property* property,
+                                        bool has_judged) const {
+    if (IsBad(report)) {
+      return {.kind = TestEnd::kFailed,
+              .reason = FailureText(report),
+              .clause = report.causes.at(0).clause,
+              .keeps_manual_pages = KeepsManualPages(report)};
+    }
     if (!report.problem.empty()) return {TestEnd::kNotJudged, "not complete: " + report.problem};
     if (!report.unprepared.empty())
       return {TestEnd::kNotJudged, "a case could not be prepared: " + report.unprepared};
-    bool has_judged = has_judged_plan_;
     std::string why_not = "the test has no case for this target";
-    std::string departures;
+    std::vector<std::string> departures;
     std::set<std::string_view> reasons;
     for (const Result& result : report.results) {
       if (result.property.empty()) continue;
@@ -260,7 +277,7 @@ class TargetTests {
       if (verdict == Verdict::kFlaky)
         return {TestEnd::kNotJudged, "flaky: " + result.clause + ": " + result.detail};
       if (verdict == Verdict::kExpectedFail && reasons.insert(result.reason).second)
-        departures += fmt::format("known departure from {}: {}\n", result.clause, result.reason);
+        departures.push_back("known departure from " + result.clause + ": " + result.reason);
       has_judged = has_judged || (result.cases > 0 && IsOnPageOfProperty(result.clause, property));
       if (result.cases == 0 && !result.detail.empty()) why_not = result.detail;
     }
@@ -287,29 +304,62 @@ class TargetTests {
 
   const PlannedTarget& planned_;
   Session& session_;
-  std::optional<ErrorOr<TargetChecker>> checker_;
-  std::map<const Property*, int64_t> shares_;
-  bool has_judged_plan_ = false;  // in the test that runs
 };
 
-// Adds the table of cmap_dispatch to a run of all tests, and the skipped targets to the last lines.
+// Runs the selected tests in the pool during each repetition.
+class RunningAhead : public testing::EmptyTestEventListener {
+ public:
+  explicit RunningAhead(Session& session) : session_(session) {}
+
+  // GoogleTest has filtered and shuffled the tests by now.
+  void OnTestIterationStart(const testing::UnitTest& all, int /*iteration*/) override {
+    std::map<const testing::TestInfo*, const KnownTest*> known;
+    for (const KnownTest& test : session_.tests) {
+      if (test.info->should_run()) known[test.info] = &test;
+    }
+    std::vector<const KnownTest*> selected;
+    for (int i = 0; i < all.total_test_suite_count(); ++i) {
+      const testing::TestSuite& suite = *all.GetTestSuite(i);
+      for (int j = 0; j < suite.total_test_count(); ++j) {
+        if (suite.GetTestInfo(j)->should_run()) selected.push_back(known.at(suite.GetTestInfo(j)));
+      }
+    }
+    session_.pool.Begin(std::move(selected), session_.open.size());
+  }
+
+  void OnTestIterationEnd(const testing::UnitTest& /*all*/, int /*iteration*/) override {
+    session_.pool.End();
+  }
+
+ private:
+  Session& session_;
+};
+
+// Adds the table of cmap_dispatch to a run of all tests, and ends the output with the skipped
+// targets and the failures.
 class Ending : public testing::EmptyTestEventListener {
  public:
   Ending(Session& session, const std::vector<PlannedTarget>& targets)
       : session_(session), targets_(targets) {}
 
   void OnEnvironmentsTearDownStart(const testing::UnitTest& all) override {
-    if (all.test_to_run_count() == all.total_test_count())
+    if (all.test_to_run_count() == all.total_test_count() && !HasFailedFast())
       std::puts(FormatDispatchVerdicts(session_.tables, /*fails=*/false, {}).c_str());
     session_.tables.clear();
   }
 
-  void OnTestProgramEnd(const testing::UnitTest& /*all*/) override {
+  void OnTestProgramEnd(const testing::UnitTest& all) override {
     has_ended_ = true;
     for (const PlannedTarget& target : targets_) {
       if (target.why_not.empty()) continue;
       std::printf("%s: the whole target is skipped: %s\n", SuiteOf(target).c_str(),
                   target.why_not.c_str());
+    }
+    if (all.test_to_run_count() > 1 || HasFailedFast()) PrintFirstFailures();
+    const auto keeps_pages = [](const auto& failure) { return failure.second.keeps_manual_pages; };
+    if (session_.reasons.contains(TestEnd::kFailed) &&
+        std::ranges::all_of(session_.failures, keeps_pages)) {
+      std::printf("\n%s\n", std::string(kOnlyUndocumentedDiffers).c_str());
     }
   }
 
@@ -317,6 +367,22 @@ class Ending : public testing::EmptyTestEventListener {
   [[nodiscard]] bool has_ended() const { return has_ended_; }
 
  private:
+  [[nodiscard]] bool HasFailedFast() const {
+    return GTEST_FLAG_GET(fail_fast) && !session_.failures.empty();
+  }
+
+  // Prints the first failure of each of the first clauses.
+  void PrintFirstFailures() const {
+    constexpr size_t kMostShown = 3;
+    std::set<std::string_view> clauses;
+    for (const auto& [name, end] : session_.failures) {
+      if (clauses.size() == kMostShown || !clauses.insert(end.clause).second) continue;
+      std::printf("\n[  FAILED  ] %s\n%s\n", name.c_str(), end.reason.c_str());
+    }
+    if (const size_t more = session_.failures.size() - clauses.size(); more > 0)
+      std::printf("\nand %s\n", Count(more, "more failure").c_str());
+  }
+
   Session& session_;
   const std::vector<PlannedTarget>& targets_;
   bool has_ended_ = false;
@@ -347,7 +413,7 @@ std::optional<std::string> WhyFilterJudgesNothing(const Session& session) {
   for (const KnownTest& test : session.tests) {
     if (!test.info->is_in_another_shard() || !selected.Matches(test.name())) continue;
     if (test.name() == filter) return {};
-    const TestEnd end = test.run();
+    const TestEnd end = test.run(0);
     if (end.kind != TestEnd::kSkipped) return {};
     if (!why_skipped) why_skipped = end.reason;
   }
@@ -375,15 +441,22 @@ int RunTests(const std::vector<std::string>& arguments) {
   CommandLine line("Run cmapsim's conformance suite with GoogleTest", "cmap_test");
   CheckTargetOptions options;
   AddCheckTargetOptions(line, options);
+  int jobs = 0;
+  line.AddOption("--jobs", "N", jobs,
+                 "Number of tests that run at once (default: the number of processors, divided by "
+                 "the number of Bazel's shards)")
+      .InRange(1, 256);
   DeclareTargetRules(line);
   const auto count = static_cast<int>(arguments.size());
   if (const auto status = line.Parse(count, Pointers(arguments).data(), FailWith)) return *status;
   const auto bazel = ReadBazelTest([](const char* name) { return std::getenv(name); });
   if (!bazel) return FailWith(bazel.error());
+  CheckTargets targets;  // outlives the targets that the session opens
   Session session;
+  if (jobs == 0) jobs = std::max(1, CountUsableCpus() / bazel->shard_total);
+  session.open.resize(static_cast<size_t>(jobs));
   session.seed = bazel->seed.value_or(1);
   if (const auto read = ReadRapidCheckParameters(session); !read) return FailWith(read.error());
-  CheckTargets targets;
   if (const auto found = targets.Find(options, 0, 1); !found) return FailWith(found.error());
   if (!targets.unchecked().empty()) session.reasons[TestEnd::kNotJudged] = targets.unchecked();
   for (const std::string& skipped : targets.skipped()) Inform(skipped);
@@ -395,6 +468,7 @@ int RunTests(const std::vector<std::string>& arguments) {
   for (const PlannedTarget& planned : all) tests.emplace_back(planned, session).Register();
   auto* const ending = new Ending(session, all);  // GoogleTest owns it
   testing::UnitTest::GetInstance()->listeners().Append(ending);
+  testing::UnitTest::GetInstance()->listeners().Append(new RunningAhead(session));
   InstallInterruptHandlers();
   const bool all_passed = RUN_ALL_TESTS() == 0;
   std::fflush(stdout);  // so that a message on standard error comes last
