@@ -26,6 +26,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "conformance/generate/suite.h"
@@ -65,6 +66,10 @@ struct RunnerOptions : CaseOptions {
   // Shrinking ends at this time, even if the limit is not reached.
   std::chrono::steady_clock::time_point shrink_deadline =
       std::chrono::steady_clock::time_point::max();
+  bool fails_fast = false;  // the search ends at the first finding
+  // The first failing case is shrunk and shown while the search goes on. Not in real time, where a
+  // finding counts only after it has been repeated on an idle machine.
+  bool shows_first_cause = false;
   bool keeps_one_plan = false;  // that of the first cause, and not one for each failing clause
   std::string findings_directory = "cmapsim-findings";
   // Runs after the search, on one target object. Empty: there are no written cases.
@@ -76,9 +81,12 @@ struct RunnerOptions : CaseOptions {
   // Prints all other notes.
   std::function<void(const std::string& line)> say = [](const std::string&) {};
   // Prints each of the first causes after shrinking: its failure (findings/failure.h), and the
-  // command that replays it.
+  // command that replays it. With `shows_first_cause`, another thread calls it too.
   std::function<void(const std::string& text)> show = [](const std::string&) {};
 };
+
+// The problem of a report whose search has ended because of `fails_fast`.
+inline constexpr std::string_view kEndedAtFirstFailure = "it ended at the first failure";
 
 class Rehearsals;
 

@@ -180,6 +180,29 @@ TEST_F(Runs, GiveTheSameReportForAnyNumberOfThreadsAndAnyTiming) {
   EXPECT_NE(JsonWith(1, false), one);
 }
 
+TEST_F(Runs, EndAtTheSameFirstFailureForAnyNumberOfThreads) {
+  options_.fails_fast = true;
+  const TargetReport report = Check();
+  EXPECT_TRUE(IsBad(report));
+  EXPECT_EQ(report.problem, kEndedAtFirstFailure);
+  EXPECT_LT(report.cases, 200);
+  EXPECT_GT(report.results.front().steps, 0U) << "the plan is shrunk";
+  EXPECT_EQ(JsonWith(5, true), JsonWith(1, false));
+}
+
+TEST_F(Runs, ShrinkTheFirstFailingCaseBesideTheSearchWithoutChangingTheReport) {
+  const std::string without = JsonWith(2, false);
+  const fs::path first = options_.findings_directory + "/first";
+  EXPECT_FALSE(fs::exists(first));
+  options_.shows_first_cause = true;
+  EXPECT_EQ(JsonWith(2, false), without);
+  std::vector<size_t> steps;
+  for (const fs::path file : fs::recursive_directory_iterator(first)) {
+    if (file.extension() == ".yaml") steps.push_back(ReadPlan(file).steps.size());
+  }
+  EXPECT_EQ(steps, std::vector<size_t>{1});
+}
+
 TEST_F(Runs, CountWhatWasObserved) {
   options_.judge = &JudgeLeniently;
   const TargetReport report = Check();

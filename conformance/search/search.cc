@@ -60,7 +60,7 @@ class Searcher {
         [&](size_t thread, size_t number) { return RunCases(*targets[thread], RunOf(number)); },
         [this](size_t number, Finished done) {
           Merge(RunOf(number), std::move(done));
-          return true;
+          return !options_.has_enough();
         });
   }
 

@@ -64,6 +64,9 @@ struct CaseOptions {
   std::function<void(int64_t done, int64_t total)> progress;
   // Tells whether the check must end. Any thread calls it before each case.
   std::function<bool()> interrupted = [] { return false; };
+  // Tells whether the search may end. It is asked in the order of the cases, so the result does not
+  // depend on the timing of threads.
+  std::function<bool()> has_enough = [] { return false; };
 };
 
 // Returns the job's case with this index in its property.

@@ -14,6 +14,7 @@
 #include "conformance/written/written_plans.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
+#include "sim/plan/trace/ending.h"
 #include "sim/plan/yaml/plan_yaml.h"
 
 namespace cmapsim {
@@ -99,7 +100,7 @@ void CheckFindings::AnnounceRemainingFindings(const std::vector<SearchJob>& jobs
     }
   }
   if (unannounced_ == 0) return;
-  check_.options.show(
+  check_.options.announce(
       "and " + Count(unannounced_, "more finding") +
       " for the same clauses, found by other properties; the report lists them all");
 }
@@ -224,9 +225,12 @@ std::optional<Observation> CheckFindings::FailsInNewProcess(const Plan& plan,
 }
 
 std::optional<Observation> CheckFindings::FailsAgain(const Plan& plan, const Observation& seen) {
-  const auto ran = RunCase(check_.target(), plan, TraceLevel::kHost, check_.options, check_.judge);
+  // A livelock would write millions of lines at the host level, which takes most of the run.
+  const bool spins = seen.outcome == EndingName(EndingKind::kLivelock);
+  const TraceLevel level = spins ? TraceLevel::kApi : TraceLevel::kHost;
+  const auto ran = RunCase(check_.target(), plan, level, check_.options, check_.judge);
   if (!ran) return std::nullopt;
-  if (!ran->trace.empty()) last_run_.emplace(plan, ran->trace);
+  if (!ran->trace.empty() && !spins) last_run_.emplace(plan, ran->trace);
   for (const Observation& other : ran->observations) {
     if (FailsInTheSameWay(seen, other) && check_.judge.Fails(check_.judge.Of(other))) return other;
   }

@@ -11,8 +11,8 @@
 namespace cmapsim {
 inline namespace search {
 
-void CheckSearch::RunProperties(const std::vector<Property>& properties) {
-  AttemptPhase([&] { return RunJobs(properties); });
+void CheckSearch::RunProperties(const std::function<ChosenJobs()>& choose) {
+  AttemptPhase([&] { return RunJobs(choose()); });
   AttemptPhase([&] { return GenerateCasesForMissingEvidence(); });
   AttemptPhase([&] { return RepeatFailures(); });
   if (!problem_.empty()) MarkUnrepeatedAsFlaky(chosen_.jobs);
@@ -50,10 +50,10 @@ void CheckSearch::AttemptPhase(const std::function<ErrorOr<void>()>& phase) {
   if (!problem_.empty()) return;
   auto done = phase();
   if (!done) problem_ = check_.options.interrupted() ? kInterrupted : done.error();
+  if (done && check_.options.has_enough()) problem_ = kEndedAtFirstFailure;
 }
 
-ErrorOr<void> CheckSearch::RunJobs(const std::vector<Property>& properties) {
-  ChosenJobs chosen = ChooseJobs(properties, check_.options, check_.info);
+ErrorOr<void> CheckSearch::RunJobs(ChosenJobs chosen) {
   if (check_.options.interrupted()) return Error(std::string(kInterrupted));
   chosen_ = std::move(chosen);
   if (jobs().empty()) return {};
@@ -72,6 +72,7 @@ ErrorOr<void> CheckSearch::GenerateCasesForMissingEvidence() {
   CaseOptions search = check_.options;
   search.shard = {};
   search.progress = {};
+  search.has_enough = [] { return false; };  // Steer reports its findings after each round
   const auto lacking = [this] {
     auto owed = FindClausesLackingEvidence(jobs(), check_.asked, check_.info, check_.live());
     // When no other evidence is missing, also generate cases for clauses that seem to need a

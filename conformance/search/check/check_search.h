@@ -22,7 +22,7 @@ class CheckSearch {
       : check_(check), on_finding_(std::move(on_finding)) {}
 
   // Runs the generated and the enumerated cases, steers, and repeats what has failed.
-  void RunProperties(const std::vector<Property>& properties);
+  void RunProperties(const std::function<ChosenJobs()>& choose);
   // Adds the counts of those cases to the report.
   void CountCases(TargetReport& report) const;
   // Runs the written cases, and gives the report their counts, tables and traces.
@@ -39,7 +39,7 @@ class CheckSearch {
  private:
   // Runs the phase, unless the check is interrupted or an earlier phase could not be completed.
   void AttemptPhase(const std::function<ErrorOr<void>()>& phase);
-  ErrorOr<void> RunJobs(const std::vector<Property>& properties);
+  ErrorOr<void> RunJobs(ChosenJobs chosen);
   // Runs more cases in rounds, until each clause has its evidence or the bound is reached.
   ErrorOr<void> GenerateCasesForMissingEvidence();
   // Tells whether to stop generating live cases: some were left out because they cost too much, and

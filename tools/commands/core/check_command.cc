@@ -118,6 +118,8 @@ Command AddCheck(CommandLine& line, const std::string& findings_directory,
       .AddOption("--update-expectations", takes::kFile, options->update_expectations,
                  "Update the expectations with the results of this check, and write them to FILE")
       .OmitFromRerunCommand();
+  check.Excludes({"--fail-fast"}, {"--update-expectations", "--baseline"},
+                 "they need the results of a complete check");
   check.OnlyFor(kCheckLibrary | kCheckClusters);
   check
       .AddFlag("-v", options->check.search.verbose,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <future>
 #include <iterator>
+#include <mutex>
 #include <utility>
 
 #include "conformance/report/junit.h"
@@ -92,6 +93,31 @@ class Check {
     options_.target.corosync_library_dir = targets_.setup().corosync_library_dir;
   }
 
+  // Only the first finding and its cause are printed during a search; the others are counted.
+  void ConnectProgress(RunnerOptions& runner) {
+    // A shorter search, and one that ends at its first finding, is soon followed by its report.
+    constexpr int64_t kCasesOfLongSearch = 500;
+    const bool is_long = runner.cases >= kCasesOfLongSearch && !options_.fail_fast;
+    runner.shows_first_cause = is_long && !has_shown_cause_ && runner.shrink_limit.count() > 0;
+    runner.announce = [this](const std::string& line) {
+      const std::lock_guard lock(mutex_);
+      progress_.SayFinding(std::exchange(has_announced_, true) && !search_.verbose ? "" : line);
+    };
+    runner.say = [this](const std::string& line) {
+      const std::lock_guard lock(mutex_);
+      progress_.Say(line);
+    };
+    runner.show = [this, is_long](const std::string& text) {
+      const std::lock_guard lock(mutex_);
+      const bool is_first = !std::exchange(has_shown_cause_, true);
+      if (!options_.is_brief || (is_first && is_long)) progress_.Say(text);
+    };
+    runner.progress = [this](int64_t done, int64_t total) {
+      const std::lock_guard lock(mutex_);
+      progress_.Update(done, total);
+    };
+  }
+
   CheckOutcome CheckEachTarget(const std::vector<PlannedTarget>& planned) {
     CheckOutcome outcome;
     const auto shrink_ms = static_cast<int64_t>(options_.shrink_seconds * 1000);
@@ -101,6 +127,8 @@ class Check {
         outcome.skipped.push_back(
             target.name +
             (Interrupted() ? ": skipped: the check was interrupted"
+             : outcome.problem == kEndedAtFirstFailure
+                 ? ": skipped: the check ended at the first failure"
              : search_.limits.IsLate()
                  ? ": skipped: the time limit was reached"
                  : ": skipped: the check stopped after an error in an earlier target"));
@@ -114,12 +142,8 @@ class Check {
       runner.findings_directory = findings_;
       runner.shard = search_.limits.shard;
       runner.shrink_deadline = options_.shrink_deadline;
-      runner.announce = [this](const std::string& line) {
-        progress_.SayFinding(std::exchange(has_announced_, true) && options_.is_brief ? "" : line);
-      };
-      runner.say = [this](const std::string& line) { progress_.Say(line); };
-      if (!options_.is_brief) runner.show = runner.say;
-      runner.progress = [this](int64_t done, int64_t total) { progress_.Update(done, total); };
+      runner.fails_fast = options_.fail_fast;
+      ConnectProgress(runner);
       runner.interrupted = [this] { return search_.limits.Stops(); };
       progress_.BeginPhase(target.name);
       auto report = CheckTarget(AllProperties(), runner);
@@ -127,6 +151,10 @@ class Check {
       if (!problem.empty() && search_.limits.Stops()) {
         outcome.problem = SearchLimits::WhyStopped();
         if (report) report->problem = outcome.problem;
+      } else if (problem == kEndedAtFirstFailure ||
+                 (problem.empty() && options_.fail_fast && IsBad(*report) &&
+                  &target != &planned.back())) {
+        outcome.problem = kEndedAtFirstFailure;
       } else if (!problem.empty()) {
         outcome.problem = target.name + ": " + problem;
       }
@@ -155,7 +183,9 @@ class Check {
   Progress& progress_;
   std::string findings_;  // the directory of this check
   CheckTargets targets_;
+  std::mutex mutex_;  // guards progress_ and all below, while a target is checked
   bool has_announced_ = false;
+  bool has_shown_cause_ = false;
 };
 
 }  // namespace
@@ -169,6 +199,10 @@ void AddCheckOptions(CommandLine& command, CheckOptions& options) {
       .AddOption("--shrink-seconds", "N", options.shrink_seconds,
                  "Time limit for shrinking failing cases, in seconds (default: 10)")
       .InRealRange(0, 86400)
+      .OmitFromRerunCommand();
+  command
+      .AddFlag("--fail-fast", options.fail_fast,
+               "End the check at the first failure, after shrinking it")
       .OmitFromRerunCommand();
   AddSearchOptions(command, options.search);
   DeclareCheckRules(command);

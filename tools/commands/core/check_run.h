@@ -27,10 +27,11 @@ inline namespace tools {
 // The options of `cmapsim check`.
 struct CheckOptions : CheckTargetOptions {
   double shrink_seconds = 10;
+  bool fail_fast = false;
   SearchOptions search;
 
   // Not on the command line.
-  bool is_brief = false;  // only the first finding is announced, and no plan is shown
+  bool is_brief = false;  // a summary follows, so only the first cause is shown before it
   std::chrono::steady_clock::time_point shrink_deadline =
       std::chrono::steady_clock::time_point::max();
 };

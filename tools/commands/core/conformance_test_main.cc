@@ -45,7 +45,7 @@ bool IsFlaky(const Result& result) {
 
 // Why the machine caused the failure, and not the library. Empty if it did not.
 std::string DescribeMachineFailure(const CheckOutcome& outcome) {
-  if (Interrupted()) return {};
+  if (Interrupted() || outcome.problem == kEndedAtFirstFailure) return {};
   if (!outcome.problem.empty()) return outcome.problem;
   if (outcome.status() != kProblem) return {};
   for (const TargetReport& report : outcome.reports) {
@@ -77,7 +77,8 @@ int Run(CheckOptions& options) {
   if (const std::string failure = DescribeMachineFailure(*outcome); !failure.empty()) {
     ReportMachineFailure(*bazel, failure);
   }
-  if (!outcome->problem.empty()) static_cast<void>(FailWith(outcome->problem));
+  if (!outcome->problem.empty() && outcome->problem != kEndedAtFirstFailure)
+    static_cast<void>(FailWith(outcome->problem));
   return outcome->status();
 }
 

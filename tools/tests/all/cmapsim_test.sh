@@ -328,6 +328,14 @@ call 0 replay "$plan"
 TEST_UNDECLARED_OUTPUTS_DIR=$work/outputs call 1 "${one_failure[@]}"
 [[ -d $work/outputs/cmapsim-findings ]] || fail "$last" 'TEST_UNDECLARED_OUTPUTS_DIR was not used'
 
+# A long search prints its first cause once, and --fail-fast ends it there.
+call 1 check --service=sim --transport=shm --cases=500 --clause=cmap_initialize.handle_identifies --library="$root/$wrong/same_handle.so"
+says '/first/'
+call 1 check --service=sim --fail-fast --library="$root/$wrong/same_handle.so"
+says 'it ended at the first failure'
+prints 'does not conform'
+call 2 check --service=sim --fail-fast --update-expectations=new.yaml
+
 # If a clause is judged as another one, it fails with that one.
 call 1 check "${small[@]}" --clause=cmap.h.handle_filled --library="$root/$wrong/same_handle.so"
 says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'

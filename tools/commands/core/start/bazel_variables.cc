@@ -48,6 +48,7 @@ ErrorOr<BazelTest> ReadBazelTest(const Variable& variable) {
   bazel.shard_index = number_of("TEST_SHARD_INDEX", int32_t()).value_or(0);
   bazel.shard_status_file = TextOf(variable, "TEST_SHARD_STATUS_FILE");
   bazel.filter = TextOf(variable, "TESTBRIDGE_TEST_ONLY");
+  bazel.fail_fast = TextOf(variable, "TESTBRIDGE_TEST_RUNNER_FAIL_FAST") == "1";
   bazel.xml_output_file = TextOf(variable, "XML_OUTPUT_FILE");
   bazel.outputs_dir = TextOf(variable, "TEST_UNDECLARED_OUTPUTS_DIR");
   bazel.tmpdir = TextOf(variable, "TEST_TMPDIR");
@@ -93,6 +94,7 @@ void ApplyBazelSettings(const BazelTest& bazel, std::chrono::steady_clock::time_
   if (bazel.seed) search.seed = bazel.seed;
   search.limits.shard = {.index = bazel.shard_index, .total = bazel.shard_total};
   if (!bazel.filter.empty()) search.clause = bazel.filter;
+  if (bazel.fail_fast) options.fail_fast = true;
   search.findings = bazel.FindingsDirectory();
   search.junit = bazel.xml_output_file;
   if (!bazel.outputs_dir.empty()) search.json = bazel.outputs_dir + "/result.json";

@@ -30,6 +30,7 @@ struct BazelTest {
   int32_t shard_total = 1;        // TEST_TOTAL_SHARDS
   std::string shard_status_file;  // TEST_SHARD_STATUS_FILE: made, to say that shards are understood
   std::string filter;             // TESTBRIDGE_TEST_ONLY: a glob of clauses
+  bool fail_fast = false;         // TESTBRIDGE_TEST_RUNNER_FAIL_FAST
   std::string xml_output_file;    // XML_OUTPUT_FILE
   std::string outputs_dir;        // TEST_UNDECLARED_OUTPUTS_DIR
   std::string tmpdir;             // TEST_TMPDIR; empty: not run by Bazel

@@ -30,6 +30,7 @@ TEST(BazelTestEnvironment, IsReadAsBazelDocumentsIt) {
                            {"TEST_TOTAL_SHARDS", "3"},
                            {"TEST_SHARD_STATUS_FILE", "/status"},
                            {"TESTBRIDGE_TEST_ONLY", "cmap_get.*"},
+                           {"TESTBRIDGE_TEST_RUNNER_FAIL_FAST", "1"},
                            {"XML_OUTPUT_FILE", "/test.xml"},
                            {"TEST_UNDECLARED_OUTPUTS_DIR", "/outputs"},
                            {"TEST_TMPDIR", "/tmpdir"},
@@ -44,6 +45,7 @@ TEST(BazelTestEnvironment, IsReadAsBazelDocumentsIt) {
   EXPECT_EQ(options.search.limits.shard.index, 2);
   EXPECT_EQ(options.search.limits.shard.total, 3);
   EXPECT_EQ(options.search.clause, "cmap_get.*");
+  EXPECT_TRUE(options.fail_fast);
   EXPECT_EQ(options.search.findings, "/outputs/cmapsim-findings");
   EXPECT_EQ(options.shrink_deadline, begin + std::chrono::seconds(45));
 }
