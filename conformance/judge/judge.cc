@@ -12,8 +12,8 @@
 #include "conformance/judge/concurrent/judge_history.h"
 #include "conformance/judge/history.h"
 #include "conformance/judge/sequential/rules.h"
+#include "conformance/judge/sequential/terminations.h"
 #include "conformance/judge/sequential/walk.h"
-#include "conformance/judge/terminations.h"
 #include "conformance/judge/timing.h"
 
 namespace cmapsim {

@@ -33,8 +33,8 @@ cc_component(
     hdrs = ["clause_ids.h"],
     as_one = True,
     without = [
-        "pack_yaml_main.cc",
-        "packed_yaml.cc",
+        "packed/pack_yaml_main.cc",
+        "packed/packed_yaml.cc",
     ],
     deps = [
         ":packed_yaml",
@@ -44,14 +44,14 @@ cc_component(
 
 cc_library(
     name = "packed_yaml",
-    srcs = ["packed_yaml.cc"],
-    hdrs = ["packed_yaml.h"],
+    srcs = ["packed/packed_yaml.cc"],
+    hdrs = ["packed/packed_yaml.h"],
     deps = ["//sim/core"],
 )
 
 cc_binary(
     name = "pack_yaml",
-    srcs = ["pack_yaml_main.cc"],
+    srcs = ["packed/pack_yaml_main.cc"],
     deps = [":packed_yaml"],
 )
 

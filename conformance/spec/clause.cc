@@ -5,7 +5,7 @@
 
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/embedded.h"
-#include "conformance/spec/packed_yaml.h"
+#include "conformance/spec/packed/packed_yaml.h"
 #include "conformance/spec/yaml_fields.h"
 #include "sim/core/yaml_tree.h"
 

@@ -16,7 +16,7 @@
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/output_for_test.h"
-#include "conformance/spec/packed_yaml.h"
+#include "conformance/spec/packed/packed_yaml.h"
 #include "conformance/written/error_codes.h"
 
 namespace cmapsim {

@@ -7,7 +7,7 @@
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/earlier/situation_sentences.h"
 #include "conformance/spec/embedded.h"
-#include "conformance/spec/packed_yaml.h"
+#include "conformance/spec/packed/packed_yaml.h"
 #include "conformance/spec/releases/known_releases.h"
 #include "conformance/spec/versions.h"
 #include "conformance/spec/yaml_fields.h"

@@ -167,8 +167,8 @@ class VirtualHost final : public ClientEnvironment, public HostRun {
   bool StartTask(int32_t number, std::function<void()> body) override;
   bool JoinTask(int32_t number) override;
   int32_t RunningTask() override { return tasks_.current().number; }
-  // A forked child would share no virtual descriptor with its parent, and a library's threads cannot
-  // be cancelled here. No call is named as lacking, because the cause is the plan.
+  // A forked child would share no virtual descriptor with its parent, and a library's threads
+  // cannot be cancelled here. No call is named as lacking, because the cause is the plan.
   void RequireRealProcess() override { NeedWorld({}); }
   void AfterFailedConnect() override {}  // no virtual descriptor has the number 0
   bool OpenFiles() override {

@@ -83,8 +83,8 @@ void ClientTask::CancelDispatch(const Step& step) {
   BeginCallOnConnection(step).Field("mode", DispatchModeName(step.mode)).End();
   if (api_.is_driver || api_.cmap_dispatch == nullptr) return BeginReturn(step, kNotOffered).End();
   world_.RequireRealProcess();
-  // glibc loads its unwinder at the first cancellation. Load it now, so that the trace does not show
-  // those calls as the client's.
+  // glibc loads its unwinder at the first cancellation. Load it now, so that the trace does not
+  // show those calls as the client's.
   void* frame = nullptr;
   backtrace(&frame, 1);
   ThreadDispatch call = {api_.cmap_dispatch, Handle(step),

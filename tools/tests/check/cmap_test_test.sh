@@ -69,7 +69,7 @@ ends 0 sh -c "umask 277; exec tools/cmap_test --gtest_filter=$one --gtest_output
 test_case 'the output is the same for any number of jobs'
 for jobs in 1 3; do
   suite 0 'simulated_*.dispatch/ONE/*pending' --jobs=$jobs --gtest_repeat=2 --gtest_shuffle --gtest_random_seed=5
-  sed 's/ ([0-9]* ms[a-z ]*)//' <<<"$out" >"$work/jobs-$jobs"
+  cut -d '(' -f 1 <<<"$out" >"$work/jobs-$jobs"
 done
 ends 0 diff "$work"/jobs-{1,3}
 

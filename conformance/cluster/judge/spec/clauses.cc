@@ -1,6 +1,6 @@
 #include "conformance/cluster/judge/spec/clauses.h"
 
-#include "conformance/spec/packed_yaml.h"
+#include "conformance/spec/packed/packed_yaml.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"

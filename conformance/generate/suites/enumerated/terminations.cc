@@ -68,8 +68,8 @@ Plans Shutdowns(const GenerateOptions& options) {
                                OpenTrackerAndIterators(kStatsMap, "stats.ipcs."),
                                deleted,
                                PendingEvents(1, 3)};
-  // These events are more than a ring or a socket holds, so the daemon queues some. Whether a use of
-  // freed memory crashes depends on the heap, so the queues have several shapes.
+  // These events are more than a ring or a socket holds, so the daemon queues some. Whether a use
+  // of freed memory crashes depends on the heap, so the queues have several shapes.
   for (Steps backlog : {PendingEvents(20, 250), PendingLargeEvents(40), PendingLargeEvents(100)}) {
     states.push_back(backlog);
     backlog.push_back(Finalize());

@@ -1,5 +1,5 @@
-// Runs the tests of cmap_test on several threads, ahead of GoogleTest, which runs one test at a time
-// and so reports them in order.
+// Runs the tests of cmap_test on several threads, ahead of GoogleTest, which runs one test at a
+// time and so reports them in order.
 //
 //   TestPool pool;
 //   pool.Begin(selected, /*jobs=*/4);

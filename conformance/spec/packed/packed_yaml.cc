@@ -1,4 +1,4 @@
-#include "conformance/spec/packed_yaml.h"
+#include "conformance/spec/packed/packed_yaml.h"
 
 #include <array>
 #include <charconv>

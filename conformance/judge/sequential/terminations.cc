@@ -1,4 +1,4 @@
-#include "conformance/judge/terminations.h"
+#include "conformance/judge/sequential/terminations.h"
 
 #include <fmt/format.h>
 

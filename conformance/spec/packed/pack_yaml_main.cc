@@ -1,7 +1,7 @@
 // pack_yaml FILE...: prints a packed map (packed_yaml.h) from the name of each file to its tree.
 #include <iostream>
 
-#include "conformance/spec/packed_yaml.h"
+#include "conformance/spec/packed/packed_yaml.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 
