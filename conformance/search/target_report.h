@@ -212,8 +212,9 @@ struct TargetReport {
 }
 // What a user is told if all targets keep the manual pages, and still do not conform.
 inline constexpr std::string_view kOnlyUndocumentedDiffers =
-    "The target conforms to the manual pages, and differs from corosync only in undocumented "
-    "behaviour. To allow this, put `compatible: no` in your expectations file.";
+    "In the cases that ran, the target conforms to the manual pages, and differs from corosync "
+    "only "
+    "in undocumented behaviour. To allow this, put `compatible: no` in your expectations file.";
 
 // Tells whether `a` is strictly worse than `b`.
 [[nodiscard]] inline bool IsGraver(Verdict a, Verdict b) { return a != b && Worse(a, b) == a; }

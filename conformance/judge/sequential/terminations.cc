@@ -51,7 +51,8 @@ std::optional<std::vector<Observation>> JudgeTermination(const History& history,
     const Step& step = *operation.step;
     if (step.op != Op::kCancelDispatch && !(step.orderly && options.live)) continue;
     const auto ending = EndingOf(trace);
-    if (!ending) return std::nullopt;
+    // A client that breaks down or blocks after a shutdown is judged as after the service's death.
+    if (!ending || (step.orderly && ending->kind != EndingKind::kFinished)) return std::nullopt;
     return step.orderly ? std::vector{JudgeShutdown(step, *ending)}
                         : JudgeCancellation(operation, *ending);
   }

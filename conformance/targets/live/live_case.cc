@@ -146,7 +146,7 @@ ErrorOr<void> LiveCase::StartDaemon() {
   return daemon_.Start();
 }
 
-// Another service than corosync may leave SIGTERM its default action.
+// A process that SIGTERM itself ends has not failed: it may be a script that starts the daemon.
 void LiveCase::ShutDownDaemon() {
   if (!daemon_.running()) return;
   if (daemon_.stopped()) clock_.DaemonContinues();

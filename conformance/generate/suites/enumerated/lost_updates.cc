@@ -25,7 +25,7 @@ void AddChangesDuringCall(const Steps& first, Op op, const GenerateOptions& opti
   if (!before || !options.service_faults) return;
   Fault delay = {.kind = FaultKind::kServiceReplyDelay, .delay_ns = kReplyDelay};
   delay.from = StepPoints{*before, *before}.RangeOf(delay).first + 1;
-  for (int64_t reply = 0; reply < (options.live ? 1 : kMostRequests); ++reply) {
+  for (int64_t reply = 0; reply < kMostRequests; ++reply) {
     Plan& plan = plans.emplace_back(begun).plan;
     plan.faults = {delay};
     Append(plan.steps, {ByPeer(OnKey(op, kKey), reply * kReplyDelay + kReplyDelay / 2),
