@@ -57,6 +57,10 @@ bool IsDeparture(const Expectation& e) {
          ClauseRegister::Get().Find(e.clause)->level != ClauseLevel::kUndocumented;
 }
 
+bool ShowsOnlyLive(const Expectation& e) {
+  return !e.shows.empty() && !IsListed("shm", e.shows) && !IsListed("socket", e.shows);
+}
+
 // Returns the expectations that have no `since_libqb`, because this machine's libqb may be older.
 std::vector<Expectation> ExpectationsOfEachLibqb() {
   std::vector<Expectation> all = CorosyncExpectations().list();
@@ -96,6 +100,7 @@ class EvidenceTest : public testing::Test {
 
 TEST_F(EvidenceTest, ShowsWhatIsExpected) {
   for (const Expectation& e : ExpectationsOfEachLibqb()) {
+    if (ShowsOnlyLive(e)) continue;
     EXPECT_TRUE(Shows(e, Observe(e.evidence))) << Describe(e);
   }
 }
@@ -140,7 +145,7 @@ TEST_P(EvidenceLiveTest, ShowsDeparturesWhereTheyAreNamed) {
   if (!live) GTEST_SKIP() << live.error();
   const std::string place = "live " + std::string(TransportName(GetParam()));
   for (const Expectation& e : ExpectationsOfEachLibqb()) {
-    if (!IsDeparture(e)) continue;
+    if (!IsDeparture(e) && !ShowsOnlyLive(e)) continue;
     const auto seen = ObserveEvidence(e.evidence, **live, {.live = true});
     EXPECT_EQ(Shows(e, seen), IsListed(place, e.shows)) << place << ": " << Describe(e);
   }

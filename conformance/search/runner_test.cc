@@ -197,8 +197,8 @@ TEST_F(Runs, ShrinkTheFirstFailingCaseBesideTheSearchWithoutChangingTheReport) {
   options_.shows_first_cause = true;
   EXPECT_EQ(JsonWith(2, false), without);
   std::vector<size_t> steps;
-  for (const fs::path file : fs::recursive_directory_iterator(first)) {
-    if (file.extension() == ".yaml") steps.push_back(ReadPlan(file).steps.size());
+  for (const fs::directory_entry& file : fs::recursive_directory_iterator(first)) {
+    if (file.path().extension() == ".yaml") steps.push_back(ReadPlan(file.path()).steps.size());
   }
   EXPECT_EQ(steps, std::vector<size_t>{1});
 }

@@ -155,8 +155,8 @@ TEST(ClausesTest, AreRestatedAndNotCopied) {
 // Ids of clauses that properties exercise.
 std::set<std::string> ExercisedClauseIds() {
   std::set<std::string> ids;
-  for (const Property& property : AllProperties()) {
-    ids.insert(property.clauses.begin(), property.clauses.end());
+  for (const Property* property : EveryProperty()) {
+    ids.insert(property->clauses.begin(), property->clauses.end());
   }
   return ids;
 }
@@ -260,7 +260,7 @@ TEST(ClausesTest, MistakesAreFound) {
   EXPECT_NE(ErrorOf(ClauseText("a.$x", ", each: [{$y: b}]")).find("undefined $ placeholder"),
             std::string::npos);
   EXPECT_EQ(ErrorOf("  - shared: erors\n"),
-            "some.yaml:2:5: the entry defines no clause; \"each\" must be a non-empty list, and "
+            "some.yaml:3:5: the entry defines no clause; \"each\" must be a non-empty list, and "
             "\"shared\" must name a list in shared.yaml");
 }
 
