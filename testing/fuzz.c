@@ -7,7 +7,7 @@
 #include <sys/auxv.h>
 #include <unistd.h>
 
-#include "testing/fuzz/host.h"
+#include "testing/fuzz/engine/host.h"
 #include "testing/sanitizer_hook.h"
 
 int cmapsim_fuzz(const uint8_t* data, size_t size, const struct cmapsim_fuzz_target* target) {

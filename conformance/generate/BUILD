@@ -18,12 +18,13 @@ cc_component_tests(
         "size": "large",
         "srcs": [
             "added_faults_test.cc",
-            "parts_test.cc",
-            "reach_test.cc",
             "schedules_test.cc",
         ],
         "data": SIMULATED,
         "tags": NO_SANITIZER,
     }},
-    deps = ["//conformance/written"],
+    deps = [
+        "//conformance/fixed_cases",
+        "//conformance/properties",
+    ],
 )

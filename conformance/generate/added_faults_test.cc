@@ -8,6 +8,7 @@
 #include <string>
 
 #include "conformance/generate/cases.h"
+#include "conformance/properties/properties.h"
 #include "conformance/targets/simulated/test_support.h"
 
 namespace cmapsim {

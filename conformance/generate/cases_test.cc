@@ -6,6 +6,7 @@
 #include <set>
 
 #include "conformance/generate/script.h"
+#include "conformance/properties/properties.h"
 
 namespace cmapsim {
 inline namespace generate {

@@ -1,7 +1,5 @@
-// Declares properties: generators of plans, one for each situation in which a clause must be kept.
-//
-//   for (const Property& property : AllProperties())
-//     Plan plan = GenerateCase(property, {.live = false}, seed, index, count);   // cases.h
+// Defines what a property is: a generator of plans for one situation in which a clause must be
+// kept. The properties themselves are in conformance/properties.
 //
 // A property writes whole plans (script.h): operations, keys, values, delays, faults and reactions
 // of callbacks. The judge judges their traces. A property lists the clauses that it must exercise;
@@ -75,19 +73,6 @@ struct Property {
     return !options.live || live || (in_world && options.in_world);
   }
 };
-
-// The properties whose cases are generated from a seed, and those whose cases are enumerated.
-[[nodiscard]] const std::vector<Property>& AllProperties();
-[[nodiscard]] const std::vector<Property>& EnumeratedProperties();
-// One for each mode and error code of cmap_dispatch. A check needs none, because the enumerated
-// properties have these faults among all others.
-[[nodiscard]] const std::vector<Property>& DispatchCodeProperties();
-// Those of all three lists.
-[[nodiscard]] std::vector<const Property*> EveryProperty();
-
-// The name in cmap_test of a property or of written cases: "dispatch/ONE_NONBLOCKING/one_pending".
-// GoogleTest's filters would take a minus sign for an exclusion.
-[[nodiscard]] std::string TestNameOf(std::string name, int32_t mode = 0);
 
 }  // namespace generate
 }  // namespace cmapsim

@@ -7,6 +7,7 @@ cc_component(
     name = "report",
     as_one = True,
     deps = [
+        "//conformance/properties",
         "//conformance/sweep",
         "@system//:nlohmann_json",
     ],

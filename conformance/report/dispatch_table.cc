@@ -7,9 +7,9 @@
 #include <set>
 #include <vector>
 
+#include "conformance/fixed_cases/error_codes.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/sweep/points.h"
-#include "conformance/written/error_codes.h"
 
 namespace cmapsim {
 inline namespace report {

@@ -4,13 +4,14 @@
 
 #include <algorithm>
 
+#include "conformance/fixed_cases/error_codes.h"
+#include "conformance/properties/properties.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/spec/versions.h"
-#include "conformance/written/error_codes.h"
 #include "sim/core/lists.h"
 #include "sim/core/match/glob.h"
 #include "sim/core/text.h"

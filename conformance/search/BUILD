@@ -6,7 +6,7 @@ cc_component(
     name = "search",
     as_one = True,
     deps = [
-        "//conformance/written",
+        "//conformance/fixed_cases",
         "@system//:pthread",
     ],
 )

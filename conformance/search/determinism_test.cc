@@ -14,7 +14,7 @@
 #include <thread>
 #include <vector>
 
-#include "conformance/generate/fault_plan.h"
+#include "conformance/properties/mixed/fault_plan.h"
 #include "conformance/targets/simulated/test_support.h"
 #include "conformance/targets/worker_process.h"
 #include "sim/core/text.h"

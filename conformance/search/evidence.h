@@ -22,10 +22,10 @@
 #include <functional>
 #include <vector>
 
+#include "conformance/fixed_cases/written_case.h"
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 #include "conformance/spec/clause_filter.h"
-#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {

@@ -9,13 +9,13 @@
 #include <string>
 #include <vector>
 
+#include "conformance/fixed_cases/error_codes.h"
+#include "conformance/fixed_cases/errors.h"
 #include "conformance/judge/judge.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/live/live_test_support.h"
 #include "conformance/targets/simulated/test_support.h"
-#include "conformance/written/error_codes.h"
-#include "conformance/written/errors.h"
 #include "sim/core/lists.h"
 
 namespace cmapsim {

@@ -29,12 +29,12 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/fixed_cases/written_case.h"
 #include "conformance/generate/suite.h"
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/targets/target.h"
-#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {

@@ -8,13 +8,13 @@
 #include <set>
 #include <thread>
 
+#include "conformance/fixed_cases/written_case.h"
+#include "conformance/fixed_cases/written_cases.h"
 #include "conformance/generate/script.h"
 #include "conformance/report/record/recorded_check.h"
 #include "conformance/search/evidence.h"
 #include "conformance/search/made_up_observations.h"
 #include "conformance/targets/simulated/test_support.h"
-#include "conformance/written/written_case.h"
-#include "conformance/written/written_cases.h"
 #include "sim/plan/trace/ending.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

@@ -17,10 +17,10 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/fixed_cases/written_case.h"
 #include "conformance/judge/verdict.h"
 #include "conformance/search/findings/failure.h"
 #include "conformance/targets/target.h"
-#include "conformance/written/written_case.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -95,5 +95,8 @@ cc_component_tests(
         "@system//:cmap_man_pages",
         "@system//:libc_man_pages",
     ],
-    deps = ["//conformance/written"],
+    deps = [
+        "//conformance/fixed_cases",
+        "//conformance/properties",
+    ],
 )

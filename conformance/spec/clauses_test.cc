@@ -12,12 +12,13 @@
 #include <string>
 #include <vector>
 
+#include "conformance/fixed_cases/error_codes.h"
 #include "conformance/generate/suite.h"
+#include "conformance/properties/properties.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/output_for_test.h"
 #include "conformance/spec/packed/packed_yaml.h"
-#include "conformance/written/error_codes.h"
 
 namespace cmapsim {
 inline namespace spec {
@@ -180,7 +181,7 @@ std::vector<std::string> VerdictSourcesOf(const Clause& clause,
       [&clause](const FunctionErrorCode& pair) { return pair.clause->id == clause.id; });
   const bool written = clause.id == id::undocumented_dispatch_errno ||
                        clause.id == id::undocumented_recorded_runs ||
-                       clause.id.starts_with("undocumented.abi.");  // conformance/written/abi.h
+                       clause.id.starts_with("undocumented.abi.");  // conformance/fixed_cases/abi.h
   if (exercised.contains(clause.id) || has_code || written) {
     ways.emplace_back("exercised");
   }

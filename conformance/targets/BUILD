@@ -93,7 +93,10 @@ cc_binary(
 # Each transport is a shard of its own: most of its time a real daemon is being waited for.
 BESIDE_DAEMON = {
     "data": LIVE,
-    "deps": ["//conformance/written"],
+    "deps": [
+        "//conformance/fixed_cases",
+        "//conformance/properties",
+    ],
     "shard_count": 2,
 }
 
@@ -119,7 +122,7 @@ cc_component_tests(
                 ":live_worker_test_library.so",
                 ":wrong_daemon.so",
             ],
-            "deps": ["//conformance/generate"],
+            "deps": ["//conformance/properties"],
             "tags": NO_SANITIZER,
         },
         "corosync_fixture_test": {"data": ["@system//:corosync_daemon"]},

@@ -1,5 +1,5 @@
 /* What cmapsim-cc links into each program, behind the fuzzer and before the program's own code. */
-#include "testing/fuzz/host.h"
+#include "testing/fuzz/engine/host.h"
 
 /* NOLINTBEGIN(bugprone-reserved-identifier): the linker and the sanitizer choose the names */
 int __real_main(int argc, char** argv, char** variables);

@@ -1,5 +1,21 @@
 # This directory runs users' fuzz targets, which link testing/fuzz.c. Never change the meaning of an
 # input's bytes, because users store corpora.
+#
+# Each subdirectory uses only those above it in this list:
+#   inputs/     makes a plan of an input, and mutates inputs
+#   stacks/     captures the client's stacks
+#   engine/     libFuzzer or AFL++, the user's variables, and messages
+#   memory/     snapshots of memory
+#   search/     the running input, and the evidence and verdict of a search
+#   resources/  the fuzzer's own descriptors, and its restart
+#   process/    a fresh process for each input: its heap, users and guards
+#   learning/   the keys, words and sizes that a program looks for
+#   services/   the wrappers of library calls, and the services beside CMAP
+#   findings/   crashes, exits, leaks, deadlocks and programs that stop listening
+#   runner/     runs a client for one input
+#   target/     a client that is a fuzz target
+#   program/    a client that is a whole program
+# exports.cc has the entry points.
 
 load("@rules_cc//cc:defs.bzl", plain_cc_library = "cc_library")
 load("//tools/bazel:component.bzl", "cc_component_tests", "cc_interposing_library", "cc_library")
@@ -27,7 +43,7 @@ cc_library(
 
 plain_cc_library(
     name = "host_header",
-    hdrs = ["host.h"],
+    hdrs = ["engine/host.h"],
     deps = ["//testing/include:headers"],
 )
 

@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "conformance/cluster/plan/plan_text.h"
+#include "conformance/fixed_cases/written_plans.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/spec/releases/known_releases.h"
 #include "conformance/targets/simulated/simulated_target.h"
-#include "conformance/written/written_plans.h"
 #include "sim/plan/yaml/key_listing.h"
 #include "sim/plan/yaml/plan_yaml.h"
 #include "sim/world/corosync/build.h"

@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/fixed_cases/written_plans.h"
 #include "conformance/programs/runner/prepared_world.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/written/written_plans.h"
 #include "sim/core/lists.h"
 #include "sim/core/words.h"
 #include "sim/plan/trace/ending.h"

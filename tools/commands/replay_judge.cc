@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "conformance/debug/crash_stack.h"
+#include "conformance/fixed_cases/written_cases.h"
 #include "conformance/search/findings/failure.h"
 #include "conformance/search/judged_case.h"
 #include "conformance/search/tally/situations_met.h"
 #include "conformance/sweep/report.h"
 #include "conformance/sweep/sweep.h"
-#include "conformance/written/written_cases.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"
 #include "tools/commands/core/search/expectations_file.h"

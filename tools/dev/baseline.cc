@@ -17,14 +17,15 @@
 #include <utility>
 #include <vector>
 
+#include "conformance/fixed_cases/written_cases.h"
 #include "conformance/generate/suite.h"
 #include "conformance/judge/judge.h"
 #include "conformance/judge/observation_text.h"
 #include "conformance/judge/verdict.h"
+#include "conformance/properties/properties.h"
 #include "conformance/search/runner.h"
 #include "conformance/spec/expectations.h"
 #include "conformance/sweep/judge_plan.h"
-#include "conformance/written/written_cases.h"
 #include "sim/core/machine/runfiles.h"
 #include "sim/core/sha256.h"
 #include "sim/plan/trace/trace.h"

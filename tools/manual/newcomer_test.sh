@@ -64,6 +64,6 @@ echo '--- coverage, sanitizers and gdb'
 in_root sh -ec '"$0"/cmapsim/tools/setup fuzz; apt-get -qq install --no-install-recommends gdb' "$home" || exit 2
 for part in 0 1; do
   in_root setpriv --reuid=new --regid=new --init-groups env -C "$home/cmapsim" HOME="$home" USER=new \
-    GTEST_SHARD_INDEX="$part" sh -ec 'export TEST_TMPDIR=$(mktemp -d); exec testing/tools/tools_test.sh' || failed=1
+    GTEST_SHARD_INDEX="$part" sh -ec 'export TEST_TMPDIR=$(mktemp -d); exec testing/tests/tools/tools_test.sh' || failed=1
 done
 exit "$failed"

@@ -64,7 +64,7 @@ filegroup(
     ],
     visibility = [
         "//testing/parity:__pkg__",
-        "//testing/tools:__pkg__",
+        "//testing/tests/tools:__pkg__",
     ],
 )
 

@@ -5,9 +5,9 @@
 #include <map>
 #include <string_view>
 
+#include "conformance/fixed_cases/written_plans.h"
 #include "conformance/search/findings/c_program.h"
 #include "conformance/targets/replay_command.h"
-#include "conformance/written/written_plans.h"
 #include "sim/plan/trace/line.h"
 #include "sim/plan/yaml/plan_yaml.h"
 

@@ -5,13 +5,13 @@
 #include <span>
 #include <tuple>
 
+#include "conformance/fixed_cases/written_plans.h"
 #include "conformance/generate/cases.h"
 #include "conformance/search/findings/c_program.h"
 #include "conformance/search/judged_case.h"
 #include "conformance/search/tally/causes.h"
 #include "conformance/search/tally/fault_blame.h"
 #include "conformance/spec/clause.h"
-#include "conformance/written/written_plans.h"
 #include "sim/core/lists.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"

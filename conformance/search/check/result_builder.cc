@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "conformance/fixed_cases/written_plans.h"
 #include "conformance/search/derived_results.h"
 #include "conformance/search/evidence.h"
 #include "conformance/search/tally/causes.h"
@@ -12,7 +13,6 @@
 #include "conformance/search/tally/fault_blame.h"
 #include "conformance/search/tally/situations_met.h"
 #include "conformance/targets/replay_command.h"
-#include "conformance/written/written_plans.h"
 #include "sim/core/process/files.h"
 #include "sim/core/text.h"
 #include "sim/plan/trace/ending.h"

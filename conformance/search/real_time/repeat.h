@@ -19,9 +19,9 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/fixed_cases/written_case.h"
 #include "conformance/search/search.h"
 #include "conformance/spec/clause_filter.h"
-#include "conformance/written/written_case.h"
 #include "sim/core/error_or.h"
 
 namespace cmapsim {

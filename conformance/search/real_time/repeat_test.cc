@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "conformance/properties/properties.h"
 #include "conformance/search/made_up_observations.h"
 
 namespace cmapsim {

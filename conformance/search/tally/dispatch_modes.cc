@@ -5,10 +5,10 @@
 #include <set>
 #include <utility>
 
+#include "conformance/fixed_cases/error_codes.h"
 #include "conformance/spec/clause.h"
 #include "conformance/spec/clause_ids.h"
 #include "conformance/spec/dispatch_errors.h"
-#include "conformance/written/error_codes.h"
 
 namespace cmapsim {
 inline namespace search {

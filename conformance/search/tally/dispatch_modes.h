@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/fixed_cases/written_case.h"
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
-#include "conformance/written/written_case.h"
 
 namespace cmapsim {
 inline namespace search {

@@ -6,11 +6,12 @@
 #include <set>
 #include <string>
 
+#include "conformance/fixed_cases/error_codes.h"
+#include "conformance/fixed_cases/written_cases.h"
+#include "conformance/properties/properties.h"
 #include "conformance/search/runner.h"
 #include "conformance/spec/dispatch_errors.h"
 #include "conformance/targets/simulated/test_support.h"
-#include "conformance/written/error_codes.h"
-#include "conformance/written/written_cases.h"
 
 namespace cmapsim {
 inline namespace search {

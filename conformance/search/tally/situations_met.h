@@ -5,10 +5,10 @@
 
 #include <vector>
 
+#include "conformance/fixed_cases/written_case.h"
 #include "conformance/search/search.h"
 #include "conformance/search/target_report.h"
 #include "conformance/targets/target.h"
-#include "conformance/written/written_case.h"
 
 namespace cmapsim {
 inline namespace search {

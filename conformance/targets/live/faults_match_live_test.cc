@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/fixed_cases/dispatch_matrix.h"
 #include "conformance/targets/live/live_test_support.h"
-#include "conformance/written/dispatch_matrix.h"
 #include "sim/core/process/files.h"
 #include "sim/plan/fault.h"
 #include "sim/plan/host_calls.h"

@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "conformance/generate/cases.h"
+#include "conformance/properties/properties.h"
 #include "conformance/targets/live/live_test_support.h"
 #include "sim/plan/trace/trace.h"
 #include "sim/plan/yaml/plan_yaml.h"

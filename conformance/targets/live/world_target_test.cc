@@ -7,6 +7,7 @@
 
 #include "conformance/generate/cases.h"
 #include "conformance/generate/suite.h"
+#include "conformance/properties/properties.h"
 #include "conformance/targets/live/live_test_support.h"
 
 namespace cmapsim {

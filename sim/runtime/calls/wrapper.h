@@ -11,7 +11,7 @@
 //
 //   sim/preload/program_calls.cc            is preloaded into the processes of a world
 //   testing/unit/hosted/libcmap_calls.cc    interposes for a property on the virtual host
-//   testing/fuzz/library_calls.cc           rebinds the imports of a fuzzer
+//   testing/fuzz/services/library_calls.cc           rebinds the imports of a fuzzer
 #pragma once
 
 #include <corosync/corotypes.h>

@@ -9,7 +9,7 @@
 
 #include "sim/host/calls/real_calls.h"
 #include "sim/injection/caller.h"
-#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/engine/refusal.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -6,9 +6,9 @@
 
 #include "sim/core/process/process.h"
 #include "sim/core/text.h"
-#include "testing/fuzz/engine.h"
+#include "testing/fuzz/engine/engine.h"
+#include "testing/fuzz/engine/refusal.h"
 #include "testing/fuzz/inputs/input_header.h"
-#include "testing/fuzz/refusal.h"
 #include "testing/fuzz/search/evidence.h"
 #include "testing/fuzz/search/input_use.h"
 #include "testing/fuzz/search/stored_inputs.h"

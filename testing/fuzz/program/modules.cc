@@ -7,14 +7,14 @@
 #include "sim/core/fnv.h"
 #include "sim/host/idle/idle_calls.h"
 #include "sim/injection/caller.h"
-#include "testing/fuzz/library_calls.h"
+#include "testing/fuzz/engine/refusal.h"
+#include "testing/fuzz/findings/exits.h"
 #include "testing/fuzz/memory/snapshot.h"
-#include "testing/fuzz/program/exits.h"
-#include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/heap/program_heap.h"
+#include "testing/fuzz/process/fresh_process.h"
+#include "testing/fuzz/process/program_heap.h"
 #include "testing/fuzz/program/runs.h"
-#include "testing/fuzz/refusal.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
+#include "testing/fuzz/services/library_calls.h"
 
 namespace cmapsim {
 inline namespace fuzz {

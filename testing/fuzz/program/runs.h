@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
 
 namespace cmapsim {
 inline namespace fuzz {

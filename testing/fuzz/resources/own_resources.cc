@@ -8,8 +8,8 @@
 #include <cstring>
 #include <string>
 
-#include "testing/fuzz/engine.h"
-#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/engine/engine.h"
+#include "testing/fuzz/engine/refusal.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -5,9 +5,9 @@
 #include <string>
 
 #include "sim/core/fnv.h"
-#include "testing/fuzz/engine.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/engine/engine.h"
 #include "testing/fuzz/search/evidence.h"
+#include "testing/fuzz/search/running_input.h"
 #include "testing/fuzz/stacks/frames.h"
 
 namespace cmapsim {

@@ -11,8 +11,8 @@
 
 #include "sim/injection/caller.h"
 #include "sim/runtime/calls/functions.h"
-#include "testing/fuzz/engine.h"
-#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/engine/engine.h"
+#include "testing/fuzz/engine/refusal.h"
 #include "testing/fuzz/search/evidence.h"
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): libgcc's; the last of the bases is the function

@@ -11,8 +11,8 @@
 #include "sim/core/fnv.h"
 #include "sim/core/text.h"
 #include "sim/host/files/descriptors.h"
-#include "testing/fuzz/engine.h"
-#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/engine/engine.h"
+#include "testing/fuzz/engine/refusal.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -11,7 +11,7 @@
 #include "sim/host/calls/carry_out.h"
 #include "sim/host/idle/process_calls.h"
 #include "testing/fuzz/memory/snapshot.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
 
 // NOLINTNEXTLINE(bugprone-reserved-identifier): pthread_atfork(3) calls it
 extern "C" int __register_atfork(void (*prepare)(), void (*parent)(), void (*child)(), void* file);

@@ -9,11 +9,11 @@
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/core/process/process.h"
-#include "testing/fuzz/engine.h"
-#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/engine/engine.h"
+#include "testing/fuzz/engine/refusal.h"
+#include "testing/fuzz/engine/user_variables.h"
 #include "testing/fuzz/search/evidence.h"
 #include "testing/fuzz/search/stored_inputs.h"
-#include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {

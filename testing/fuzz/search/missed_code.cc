@@ -9,9 +9,9 @@
 #include "sim/core/lists.h"
 #include "sim/runtime/elf/loaded_file.h"
 #include "sim/service/cmap/rules.h"
-#include "testing/fuzz/running_input.h"
 #include "testing/fuzz/search/evidence.h"
 #include "testing/fuzz/search/forks.h"
+#include "testing/fuzz/search/running_input.h"
 #include "testing/fuzz/search/search_summary.h"
 
 namespace cmapsim {

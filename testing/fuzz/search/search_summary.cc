@@ -3,7 +3,7 @@
 #include <cinttypes>
 #include <cstdio>
 
-#include "testing/fuzz/output.h"
+#include "testing/fuzz/engine/output.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -6,7 +6,7 @@
 
 #include "sim/core/fnv.h"
 #include "sim/core/process/files.h"
-#include "testing/fuzz/engine.h"
+#include "testing/fuzz/engine/engine.h"
 
 namespace cmapsim {
 inline namespace fuzz {

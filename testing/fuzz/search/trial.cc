@@ -8,9 +8,9 @@
 #include "sim/core/lists.h"
 #include "sim/core/process/files.h"
 #include "sim/runtime/elf/loaded_file.h"
+#include "testing/fuzz/engine/refusal.h"
 #include "testing/fuzz/memory/snapshot.h"
-#include "testing/fuzz/refusal.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -6,15 +6,15 @@
 #include <string>
 
 #include "sim/core/lists.h"
-#include "testing/fuzz/engine.h"
-#include "testing/fuzz/output.h"
-#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/engine/engine.h"
+#include "testing/fuzz/engine/output.h"
+#include "testing/fuzz/engine/refusal.h"
+#include "testing/fuzz/engine/user_variables.h"
 #include "testing/fuzz/search/callbacks.h"
 #include "testing/fuzz/search/input_use.h"
 #include "testing/fuzz/search/missed_code.h"
 #include "testing/fuzz/search/search_summary.h"
 #include "testing/fuzz/search/stored_inputs.h"
-#include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {

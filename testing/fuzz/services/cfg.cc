@@ -11,7 +11,7 @@
 #include "sim/host/machine/virtual_host.h"
 #include "sim/injection/caller.h"
 #include "sim/service/model/node_links.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
 #include "testing/fuzz/services/connections.h"
 
 namespace cmapsim {

@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "sim/host/tasks/signals.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/engine/user_variables.h"
+#include "testing/fuzz/search/running_input.h"
 #include "testing/fuzz/services/connections.h"
 #include "testing/fuzz/services/environment.h"
 #include "testing/fuzz/services/event_callbacks.h"
-#include "testing/fuzz/user_variables.h"
 
 namespace cmapsim {
 inline namespace fuzz {

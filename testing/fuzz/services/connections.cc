@@ -11,12 +11,12 @@
 #include "sim/core/fnv.h"
 #include "sim/host/calls/host_call.h"
 #include "sim/runtime/calls/wrapper.h"
-#include "testing/fuzz/library_calls.h"
-#include "testing/fuzz/program/fresh_process.h"
-#include "testing/fuzz/program/learning.h"
-#include "testing/fuzz/refusal.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/engine/refusal.h"
+#include "testing/fuzz/learning/learning.h"
+#include "testing/fuzz/process/fresh_process.h"
 #include "testing/fuzz/search/counters.h"
+#include "testing/fuzz/search/running_input.h"
+#include "testing/fuzz/services/library_calls.h"
 
 namespace cmapsim {
 inline namespace fuzz {
@@ -327,7 +327,7 @@ cs_error_t SetContext(std::string_view function, uint64_t handle, const void* co
 }
 
 // pacemaker checks that root serves a connection.
-// NOLINTNEXTLINE(bugprone-reserved-identifier): see program/heap/allocations.h
+// NOLINTNEXTLINE(bugprone-reserved-identifier): see process/allocations.h
 extern "C" int __wrap_getsockopt(int fd, int level, int option, void* value, socklen_t* size) {
   if (!InClient() || level != SOL_SOCKET || option != SO_PEERCRED || fd < 0 ||
       std::ranges::count(g_connections, fd, &ServiceConnection::fd) == 0)

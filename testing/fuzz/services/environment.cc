@@ -3,7 +3,7 @@
 #include <string>
 #include <utility>
 
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
 #include "testing/fuzz/services/connections.h"
 #include "testing/fuzz/services/event_callbacks.h"
 

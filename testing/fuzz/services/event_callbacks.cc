@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "testing/fuzz/program/compared_sizes.h"
+#include "testing/fuzz/learning/compared_sizes.h"
 
 namespace cmapsim {
 inline namespace fuzz {

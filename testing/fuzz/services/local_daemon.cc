@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/service/model/cluster_keys.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -9,7 +9,7 @@
 #include <cstring>
 
 #include "sim/injection/caller.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
 #include "testing/fuzz/services/connections.h"
 
 namespace cmapsim {
@@ -77,7 +77,7 @@ std::string_view HostOfAddress(std::string_view address) {
 
 }  // namespace
 
-// NOLINTBEGIN(bugprone-reserved-identifier): see program/heap/allocations.h
+// NOLINTBEGIN(bugprone-reserved-identifier): see process/allocations.h
 extern "C" int __wrap_getaddrinfo(const char* host, const char* port, const addrinfo* given,
                                   addrinfo** out) {
   if (!InClient() || (host == nullptr && port == nullptr))

@@ -1,8 +1,8 @@
 #include "testing/fuzz/target/settling.h"
 
 #include "sim/plan/fairness/fair_faults.h"
-#include "testing/fuzz/library_calls.h"
-#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/engine/refusal.h"
+#include "testing/fuzz/services/library_calls.h"
 
 namespace cmapsim {
 inline namespace fuzz {

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "sim/host/tasks/task_thread.h"
-#include "testing/fuzz/running_input.h"
+#include "testing/fuzz/search/running_input.h"
 
 namespace cmapsim {
 inline namespace fuzz {

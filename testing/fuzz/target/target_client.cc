@@ -3,11 +3,11 @@
 #include <cstdio>
 #include <memory>
 
-#include "testing/fuzz/client.h"
-#include "testing/fuzz/finding_text.h"
-#include "testing/fuzz/library_calls.h"
-#include "testing/fuzz/memory/library_memory.h"
-#include "testing/fuzz/refusal.h"
+#include "testing/fuzz/engine/refusal.h"
+#include "testing/fuzz/findings/finding_text.h"
+#include "testing/fuzz/process/library_memory.h"
+#include "testing/fuzz/runner/client.h"
+#include "testing/fuzz/services/library_calls.h"
 #include "testing/fuzz/target/settling.h"
 
 namespace cmapsim {

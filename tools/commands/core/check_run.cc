@@ -6,13 +6,14 @@
 #include <mutex>
 #include <utility>
 
+#include "conformance/fixed_cases/written_cases.h"
+#include "conformance/fixed_cases/written_plans.h"
+#include "conformance/properties/properties.h"
 #include "conformance/report/junit.h"
 #include "conformance/report/summary.h"
 #include "conformance/report/table.h"
 #include "conformance/search/findings/finding_directory.h"
 #include "conformance/search/runner.h"
-#include "conformance/written/written_cases.h"
-#include "conformance/written/written_plans.h"
 #include "tools/commands/core/exit_status.h"
 #include "tools/commands/core/interrupt.h"
 #include "tools/commands/core/options/nearest.h"

@@ -15,8 +15,8 @@
 #include <string_view>
 #include <utility>
 
+#include "conformance/fixed_cases/written_plans.h"
 #include "conformance/report/terminal/wrap.h"
-#include "conformance/written/written_plans.h"
 #include "sim/core/text.h"
 #include "sim/core/words.h"
 #include "sim/world/corosync/build.h"

@@ -34,7 +34,7 @@ sh_test(
         "*.yaml",
     ]) + [
         "//conformance/spec:clauses",
-        "//conformance/written:error_codes.yaml",
+        "//conformance/fixed_cases:error_codes.yaml",
         "//docs:development/matrix.md",
         "//fixtures/plans",
         "//fixtures/wrong:wrong.bzl",

@@ -53,7 +53,7 @@ class Planted:
         plans = {'.errors.'.join(path.name.split('.')[:2])
                  for path in (root / 'fixtures/plans/errors').glob('*.yaml')}
         never = [entry['clause']
-                 for entry in load(root / 'conformance/written/error_codes.yaml')['not_reached']]
+                 for entry in load(root / 'conformance/fixed_cases/error_codes.yaml')['not_reached']]
         self.libraries = len(rows) + len(abi)
         self.unreachable = [clause for clause in judged if clause not in plans
                             and any(fnmatch.fnmatch(clause, glob) for glob in never)]

@@ -18,13 +18,14 @@
 #include <string>
 #include <vector>
 
+#include "conformance/fixed_cases/written_cases.h"
+#include "conformance/properties/properties.h"
 #include "conformance/report/dispatch_table.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/search/findings/finding_directory.h"
 #include "conformance/search/search_jobs.h"
 #include "conformance/spec/clause_pattern.h"
 #include "conformance/targets/replay_command.h"
-#include "conformance/written/written_cases.h"
 #include "sim/core/lists.h"
 #include "sim/core/process/process.h"
 #include "sim/core/real_machine.h"

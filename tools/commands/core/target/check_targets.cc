@@ -4,10 +4,11 @@
 #include <utility>
 
 #include "conformance/debug/crash_stack.h"
+#include "conformance/fixed_cases/written_cases.h"
+#include "conformance/properties/properties.h"
 #include "conformance/report/terminal/wrap.h"
 #include "conformance/targets/daemon/service_offer.h"
 #include "conformance/targets/replay_command.h"
-#include "conformance/written/written_cases.h"
 #include "sim/world/corosync/build_environment.h"
 #include "tools/commands/core/search/expectations_file.h"
 #include "tools/commands/core/target/own_command.h"
