@@ -25,6 +25,7 @@ exports_files([
     "fixtures/example_workspace/election/election.cc",
     "fixtures/example_workspace/election/election.h",
     "fixtures/example_workspace/election/election_test.cc",
+    "sim/README.md",
 ])
 
 filegroup(

@@ -3,7 +3,10 @@
 load("@rules_shell//shell:sh_test.bzl", "sh_test")
 load("//tools/bazel:component.bzl", "NO_SANITIZER")
 
-exports_files(["defs.bzl"])
+exports_files([
+    "README.md",
+    "defs.bzl",
+])
 
 # The conformance suite as tests of GoogleTest, for the machine's libcmap and corosync. It is never
 # cached, because Bazel does not notice a change of a build that --test_arg names.

@@ -8,6 +8,7 @@ load("//tools/bazel:component.bzl", "NO_SANITIZER", "cc_test")
 package(default_visibility = ["//visibility:public"])
 
 exports_files([
+    "README.md",
     "client.c",
     "cmapsim.pc.in",
     "cmapsim-config.cmake",
