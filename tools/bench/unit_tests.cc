@@ -1,4 +1,6 @@
-// Unit tests and properties of the example's client, with cmapsim and with a hand-written mock.
+// Unit tests and properties of the example's client, with the simulated corosync, with the real
+// one and with a hand-written mock.
+#include <algorithm>
 #include <string>
 
 #include "tools/bench/figures.h"
@@ -21,19 +23,25 @@ Rate RateOfPropertyCases(const std::string& program, int count) {
   return Times(RateOfCommand(settings + program + " --gtest_filter='Property.*'", 1), count);
 }
 
-void CompareWithMock(const std::string& figure, Rate (*rate)(const std::string&, int), int count) {
+void CompareWithMockAndDaemon(const std::string& figure, Rate (*rate)(const std::string&, int),
+                              int count) {
   if (brief_benchmark) count = 5;
   const std::string simulated = "CMAPSIM=" + std::string(kCmapsim) + " " + kSimulatedTests;
-  const ComparedRates rates = {.ours = [=] { return rate(simulated, count); },
-                               .instead = [=] { return rate(kMockedTests, 100 * count); }};
+  const std::string real = std::string(kCmapsim) + " run --corosync -- " + kSimulatedTests;
+  ComparedRates rates = {.ours = [=] { return rate(simulated, count); },
+                         .instead = [=] { return rate(kMockedTests, 100 * count); }};
   Compare({.figure = figure, .instead = "with a mock", .open = [rates] { return rates; }});
+  rates.instead = [=] { return rate(real, std::min(count, 20)); };
+  Compare({.figure = figure + ", one node", .instead = "with --corosync", .open = [rates] {
+             return rates;
+           }});
 }
 
 }  // namespace
 
 void CompareUnitTests() {
-  CompareWithMock("unit tests", &RateOfUnitTests, 50);
-  CompareWithMock("cases of a property", &RateOfPropertyCases, 500);
+  CompareWithMockAndDaemon("unit tests", &RateOfUnitTests, 50);
+  CompareWithMockAndDaemon("cases of a property", &RateOfPropertyCases, 500);
 }
 
 }  // namespace tools

@@ -24,7 +24,8 @@ ErrorOr<double> CountInResults(std::string_view json) {
   const auto results = ReadResults(json, "its results");
   if (!results) return Error(results.error());
   int64_t sum = 0;
-  for (const RecordedTarget& target : results->targets) sum += target.cases;
+  for (const RecordedTarget& target : results->targets)
+    sum += target.cases + target.cases_enumerated + target.cases_written;
   for (const RecordedSearch& search : results->searches) {
     for (const auto& [name, count] : search.counts) sum += name == "runs" ? count : 0;
   }
