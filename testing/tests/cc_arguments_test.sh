@@ -54,6 +54,12 @@ for engine in libfuzzer afl; do
 done
 unset CMAPSIM_FUZZ_ENGINE
 
+test_case 'only a lone --help describes the wrapper'
+expect 0 'CMAPSIM_FUZZ_ENGINE' cmapsim-cc --help
+expect 0 'Usage: cmapsim-c++' cmapsim-c++ --help
+expect 0 'OVERVIEW: clang' cmapsim-cc -help
+expect 0 'OVERVIEW: clang' cmapsim-cc -O2 --help
+
 test_case 'switching AddressSanitizer off gets a note'
 ends 0 cmapsim-cc -fno-sanitize=undefined,address -fsyntax-only indirect.c
 says 'note: -fno-sanitize disables AddressSanitizer'
