@@ -130,12 +130,12 @@ class ResultsTest(unittest.TestCase):
         self.assertIn('detects 0 of 1', page)
         self.assertIn('0 of 1 harmless', page)
 
-    def test_the_page_names_the_commit_and_no_daemon(self) -> None:
+    def test_the_page_names_no_commit_and_no_daemon(self) -> None:
         result = results.Result(WRONG.name, WRONG.change, None, results.NOT_JUDGED, None, 1, None,
                                 'too small: no memory; the limit is 1: raise it', '0123abcd')
         page = '\n'.join(results.section([WRONG], {WRONG.name: result}))
         self.assertNotIn(WRONG.name, page)
-        self.assertIn('measured at commit 0123abcd.', page)
+        self.assertNotIn('0123abcd', page)
 
     def test_the_result_of_another_change_does_not_count(self) -> None:
         self.assertIn('detects 0 of 1', self.page((dataclasses.replace(WRONG, replace=';'), 1)))

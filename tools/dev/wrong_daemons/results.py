@@ -11,10 +11,6 @@ from table import Daemon
 MISSED, DETECTED, NOT_JUDGED = 0, 1, 125
 # No status of a check: the daemon forms no cluster, so any test would detect it.
 NO_CLUSTER = -1
-ON_UNKNOWN_DEFECTS = [
-    'The check was developed with these daemons, so its detection rate for new defects is lower.',
-    '`check --cluster` finds regressions in membership and messaging, but a pass is not a proof.',
-]
 
 
 @dataclasses.dataclass(frozen=True)
@@ -68,12 +64,6 @@ def latest(path: pathlib.Path, daemons: Sequence[Daemon | Mutant]) -> dict[str, 
     return {result.name: result for result in results if changes.get(result.name) == result.change}
 
 
-def recorded(daemons: Sequence[Daemon | Mutant], results: dict[str, Result]) -> str:
-    commits = sorted({results[one.name].commit for one in daemons if one.name in results})
-    return (f'These figures were measured at {"commits" if len(commits) > 1 else "commit"} '
-            f'{" and ".join(commits)}.')
-
-
 def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
     """The lines for docs/development/matrix.md. A daemon that was not run or not judged is not detected."""
     def right(some: list[Daemon]) -> int:
@@ -87,8 +77,7 @@ def section(daemons: list[Daemon], results: dict[str, Result]) -> list[str]:
             f'defect each ({100 * right(wrong) / len(wrong):.1f} %).',
             f'Of the {len(real)} that revert a fix of corosync, it detects '
             f'{right(real)}.',
-            f'{right(harmless)} of {len(harmless)} harmless builds pass.',
-            recorded(daemons, results), '', *ON_UNKNOWN_DEFECTS]
+            f'{right(harmless)} of {len(harmless)} harmless builds pass.']
 
 
 def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
@@ -103,10 +92,3 @@ def sample_line(mutants: list[Mutant], results: dict[str, Result]) -> str:
     return (f'Of {len(mutants)} mutants, {harmless} are model-labelled as harmless, and '
             f'{len(checked) - len(forming)} cannot form a cluster. `cmapsim check --cluster` detects '
             f'{detected} of the other {len(wrong)}, and exits with status 2 for {unjudged} more.')
-
-
-def sample_section(mutants: list[Mutant], results: dict[str, Result]) -> list[str]:
-    """The lines for docs/development/matrix.md: the figure of a sample."""
-    return [f'## Random mutants of the daemon, sample {mutants[0].sample}', '',
-            *sample_line(mutants, results).replace('. ', '.\n').splitlines(),
-            recorded(mutants, results)]
