@@ -185,7 +185,7 @@ sh_test(
     ],
 )
 
-# Each setting of corosync's manual pages has a row in clusters/reference/settings.md.
+# Each setting of corosync's manual pages has a row in development/settings.md.
 sh_test(
     name = "settings_test",
     size = "small",
@@ -193,7 +193,7 @@ sh_test(
     args = ["$(rootpaths //fixtures/clusters:checked)"],
     data = [
         "clusters/reference/cluster-plans.md",
-        "clusters/reference/settings.md",
+        "development/settings.md",
         "//fixtures/clusters:checked",
         "//tools/manual:settings_test.py",
         "@system//:cmap_man_pages",

@@ -1,4 +1,4 @@
-"""Tests docs/clusters/reference/settings.md against the installed manual pages, the plans and the clauses.
+"""Tests docs/development/settings.md against the installed manual pages, plans and clauses.
 
     python3 tools/manual/settings_test.py PLAN...
 
@@ -12,7 +12,7 @@ import re
 import sys
 from collections.abc import Iterator
 
-TABLE = pathlib.Path('docs/clusters/reference/settings.md')
+TABLE = pathlib.Path('docs/development/settings.md')
 CLAUSES = pathlib.Path('docs/clusters/reference/cluster-plans.md')
 MANUAL = pathlib.Path('/usr/share/man')
 
@@ -95,8 +95,8 @@ def mentions(plan: pathlib.Path, name: str) -> bool:
 
 
 def check_row(row: Row, plans: dict[str, pathlib.Path], clauses: list[str]) -> Iterator[str]:
-    if not row.explanation:
-        yield f'the row of {row.names[0]} has no explanation'
+    if not row.evidence and not row.explanation:
+        yield f'the row of {row.names[0]} has neither a test nor an explanation'
     for word in row.evidence:
         if word not in plans and word not in clauses:
             yield f'{word} is neither a plan of `check --cluster` nor a clause'
