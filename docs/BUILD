@@ -29,6 +29,8 @@ DOCUMENTS = MANUAL + [
     "//:LICENSE",
     "//:README.md",
     "//:fixtures/example_workspace/README.md",
+    "//:sim/README.md",
+    "//conformance:README.md",
     "//fixtures/clusters",
     "//fixtures/drivers:sources",
     "//fixtures/example_project",
@@ -39,6 +41,7 @@ DOCUMENTS = MANUAL + [
     "//fixtures/plans",
     "//fixtures/programs/scripts",
     "//fixtures/services",
+    "//testing:README.md",
 ]
 
 sh_test(

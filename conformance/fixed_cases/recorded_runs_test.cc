@@ -2,7 +2,7 @@
 // reported.
 //
 // To record the runs again after an intended change, set CMAPSIM_RECORD to the directory of the
-// recordings (see "Whole runs" in docs/development/testing.md).
+// recordings (see "Recorded runs" in docs/development/testing.md).
 #include "conformance/fixed_cases/recorded_runs.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 # This directory sweeps and fuzzes programs. A kind of finding is a rule in judges/, with a case in
 # judges/cases.
-# The English words that it knows are in runs/vocabulary.cc and docs/reference/words.md.
+# The English words that it knows are in runs/vocabulary.cc and docs/development/words.md.
 # runner/world_program.cc chooses the snapshots.
 
 load("//tools/bazel:component.bzl", "cc_component", "cc_component_tests")
@@ -18,6 +18,6 @@ cc_component(
 )
 
 cc_component_tests(
-    data = ["//docs:reference/words.md"] + glob(["judges/cases/*.yaml"]),
+    data = ["//docs:development/words.md"] + glob(["judges/cases/*.yaml"]),
     deps = [":programs"],
 )

@@ -23,7 +23,7 @@ while IFS=: read -r document link; do
   elif [[ $link == *'#'* ]] && ! grep -qxF -- "${link#*#}" <(anchors "$file"); then
     fail "$document: no heading for $link"
   fi
-done < <(grep -oHE '\]\([^):]+\)' README.md CONTRIBUTING.md CHANGELOG.md docs/{,*/,clusters/*/}*.md | sed -E 's/\]\(([^)]*)\)/\1/')
+done < <(grep -oHE '\]\([^):]+\)' README.md CONTRIBUTING.md CHANGELOG.md {conformance,sim,testing}/README.md docs/{,*/,clusters/*/}*.md | sed -E 's/\]\(([^)]*)\)/\1/')
 
 ((count > 0)) || fail 'no link was found in the documents'
 echo "$count links"

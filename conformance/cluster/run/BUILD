@@ -1,5 +1,5 @@
 # This directory runs clusters. regressions/ decides what counts in `check --cluster`; a plan for a
-# setting is in fixtures/clusters/promises, with its row in docs/clusters/reference/settings.md.
+# setting is in fixtures/clusters/promises, with its row in docs/development/settings.md.
 # common_start.cc chooses the checkpoints, and real_time/refusals.cc says what cannot run in real
 # time.
 

@@ -1,5 +1,5 @@
 // The English words by which the judges classify the lines that a program prints. Words within the
-// names of programs and keys do not count. docs/reference/words.md has the rules.
+// names of programs and keys do not count. docs/development/words.md has the rules.
 //
 //   vocabulary.AddName("./error-watch");
 //   vocabulary.Says(Topic::kError, "error-watch has started")      // false

@@ -11,7 +11,7 @@ inline namespace programs {
 namespace {
 
 TEST(Vocabulary, IsListedInTheManual) {
-  std::ifstream page("docs/reference/words.md");
+  std::ifstream page("docs/development/words.md");
   std::vector<std::string> listed;
   bool in_block = false;
   for (std::string line; std::getline(page, line);) {
