@@ -61,7 +61,7 @@ fuzz 2 forks 0 -- awaits-exec
 says 'the program uses a feature that fuzzers built with cmapsim-cc do not simulate: execv;'
 fuzz 2 forks 0 -- executes
 says 'the program uses a feature that fuzzers built with cmapsim-cc do not simulate: execv;'
-says 'cmapsim fuzz -- PROGRAM'
+says 'cmapsim fuzz --corosync -- PROGRAM'
 echo 'int cpg_initialize(); int (*kept)() = cpg_initialize;' >group.c
 cmapsim-cc -o with_group "$from/forks.c" group.c -lcmap -lcpg || exit 1
 fuzz 2 with_group 0 -- queues-value

@@ -21,6 +21,7 @@
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/plan/yaml/plan_yaml.h"
+#include "sim/runtime/calls/functions.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -118,6 +119,12 @@ std::string DisturbanceSentences(const Trial& trial) {
   return text.empty() ? "  Nothing: the finding also occurs without faults.\n" : text;
 }
 
+// Returns the indented line with which cmapsim has aborted the program, or nothing.
+std::string ReasonOfAbort(const ProgramOutcome& run) {
+  const size_t at = run.errors.find(kConcurrentMulticast);
+  return at == std::string::npos ? "" : "  " + std::string(kConcurrentMulticast) + "\n";
+}
+
 std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& command,
                             const std::string& directory) {
   const FindingKind kind = cause.finding.kind;
@@ -125,8 +132,8 @@ std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& com
   if (!cause.calling_function.empty())
     text += std::string(kFunctionLabel) + cause.calling_function + "\n";
   text += "\n" + command.Text() + "\n" + std::string(FindingKindSentence(kind)) + "\n" +
-          "In this run: " + cause.detail + ".\n\nWhat the plan injects:\n" +
-          DisturbanceSentences(cause.trial);
+          "In this run: " + cause.detail + ".\n" + ReasonOfAbort(cause.run) +
+          "\nWhat the plan injects:\n" + DisturbanceSentences(cause.trial);
   text += "The finding occurred in " + Count(cause.runs, "run") +
           ", with these faults: " + ListOfFaults(cause, SIZE_MAX) + ".\n";
   if (cause.needs_unsent_reply) text += "Note that " + std::string(kUnsentReply) + ".\n";
@@ -320,7 +327,7 @@ std::string FormatCauses(const std::vector<ProgramCause>& causes, const ProgramC
   for (const ProgramCause& cause : causes) {
     if (!cause.known.empty()) continue;
     text += "finding: " + Headline(cause) + " (" + Count(cause.runs, "run") + ")\n";
-    text += "  " + cause.detail + "\n";
+    text += "  " + cause.detail + "\n" + ReasonOfAbort(cause.run);
     const ProcessStack* const wrong = WhereWrong(cause);
     if (cause.detail.find(TextOfPlace(wrong)) == std::string::npos)
       text += "  " + SentenceOnWrongPlace(cause) + "\n";

@@ -87,5 +87,10 @@ inline constexpr WrappedFunction kWrappedFunctions[] = {
   return nullptr;
 }
 
+// Why the wrapper aborts a client that sends in two threads at once.
+inline constexpr char kConcurrentMulticast[] =
+    "concurrent multicast: two threads are inside cpg_mcast_joined on one handle, which corrupts "
+    "or loses messages; protect the call with a lock";
+
 }  // namespace runtime
 }  // namespace cmapsim

@@ -142,9 +142,6 @@ class CallLine {
 };
 
 inline constexpr LibraryFunction kMulticastFunction = *FindLibraryFunction("cpg_mcast_joined");
-inline constexpr char kConcurrentMulticast[] =
-    "concurrent multicast: two threads are inside cpg_mcast_joined on one handle, which corrupts "
-    "or loses messages; protect the call with a lock";
 
 // Aborts the process if another thread is inside cpg_mcast_joined on the same handle. libqb's ring
 // of requests allows only one writer. For other calls it does nothing.

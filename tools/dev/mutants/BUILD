@@ -33,8 +33,8 @@ sh_test(
         "*.py",
         "*.yaml",
     ]) + [
-        "//conformance/spec:clauses",
         "//conformance/fixed_cases:error_codes.yaml",
+        "//conformance/spec:clauses",
         "//docs:development/matrix.md",
         "//fixtures/plans",
         "//fixtures/wrong:wrong.bzl",

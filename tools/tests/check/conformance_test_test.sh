@@ -70,7 +70,7 @@ test_case 'a failure has its evidence in the XML and in the outputs'
 # For a failure, the XML has the evidence, and the outputs have plan and trace. bazel_variables_test
 # shows that shrinking keeps to Bazel's time limit; here a clock would decide.
 in_bazel 1 TEST_TIMEOUT=8 --library="$wrong" --cases=300 --shrink-seconds=1000
-says 'finding: libcmap, simulated, shm: cmap_initialize.handle_identifies'
+says 'finding: cmap_initialize.handle_identifies: '
 xml_has '<failure message="[^"]*" type="documented: fail">property: '
 plan=$(sed -n 's/^plan: \(.*\.cmap_initialize\.handle_identifies\.yaml\)$/\1/p' <<<"$err")
 [[ -s $plan && $plan == "$dir"/outputs/* ]] || fail 'no plan in the outputs'
