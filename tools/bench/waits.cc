@@ -134,15 +134,9 @@ void Register(const Wait& wait) {
 
 void RegisterChecks() {
   const std::string check = "check --format=json --findings=$d ";
-  const auto cases_of = [check](const std::string& words) {
-    return [words = check + words] { return RateOf(words, kCases); };
-  };
   const std::string few = OptionsIfBrief(" --cases=20 --clause='cmap_inc.*'");
   Register({"check --service=sim", check + "--service=sim" + few, kCases});
-  Register({"check --service=corosync", check + "--service=corosync" + few, kCases,
-            "with --real-time",
-            cases_of("--service=corosync --cases=40 --real-time" +
-                     OptionsIfBrief(" --clause=cmap_inc.returns"))});
+  Register({"check --service=corosync", check + "--service=corosync" + few, kCases});
   Register({"check --service=sim --cases=30 --clause='cmap_inc.*' of a driver in Python",
             check + "--service=sim --cases=30 --clause='cmap_inc.*' --driver='python3 "
                     "fixtures/drivers/driver.py'",
