@@ -162,7 +162,7 @@ clauses:
     text: >-
       Whether a signal handler runs promptly if the signal arrives while a call is waiting.
   - id: undocumented.dispatch.cancelled
-    fails_in: own cases
+    fails_in: [cancel_dispatch]
     place: cmap_dispatch(3), CS_DISPATCH_BLOCKING
     text: >-
       Whether pthread_cancel ends a thread that is waiting in cmap_dispatch.
