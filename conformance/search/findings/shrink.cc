@@ -242,12 +242,22 @@ class PlanShrinker : public Shrinker<Plan> {
 ShrunkPlan ShrinkStructure(Plan plan, const std::function<bool(const Plan&)>& shows,
                            Clock::time_point deadline) {
   const auto is_late = [deadline] { return Clock::now() >= deadline; };
-  PlanShrinker shrinker(std::move(plan), shows, is_late, &FormatAndReparse);
+  // Parsing a long plan takes longer than running it. Without tasks, any list of its steps is
+  // valid, so remove steps first without that check.
+  constexpr size_t kManySteps = 100;
+  const bool is_long = plan.tasks.empty() && plan.steps.size() > kManySteps;
+  Shrinker<Plan> shortener(std::move(plan), shows, is_late, [](Plan& shorter) {
+    NumberSteps(shorter);
+    return true;
+  });
+  if (is_long) shortener.Remove([](Plan& one) { return &one.steps; });
+  PlanShrinker shrinker(shortener.best(), shows, is_late, &FormatAndReparse);
   const bool complete = shrinker.Repeat([&shrinker] {
     shrinker.RemoveParts();
     shrinker.SimplifyParts();
   });
-  return {shrinker.best(), shrinker.tried(), shrinker.accepted(), complete};
+  return {shrinker.best(), shortener.tried() + shrinker.tried(),
+          shortener.accepted() + shrinker.accepted(), complete};
 }
 
 size_t CountSteps(const Plan& plan) { return StepsById(plan).size(); }

@@ -61,7 +61,7 @@ struct Session {
   std::string outputs;  // the directory that Bazel packs after the test; empty: there is none
   // The time that is left for shrinking. A test may use a third of it, because one defect can fail
   // hundreds of tests.
-  std::atomic<int64_t> shrink_ms = 30'000;
+  std::atomic<int64_t> shrink_ms = 60'000;
   std::vector<OpenTarget> open;      // by job
   std::vector<TargetReport> tables;  // only the cells of the table of cmap_dispatch
   std::deque<KnownTest> tests;
