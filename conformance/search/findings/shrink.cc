@@ -132,7 +132,22 @@ bool FormatAndReparse(Plan& plan) {
 
 class PlanShrinker : public Shrinker<Plan> {
  public:
-  using Shrinker::Shrinker;
+  PlanShrinker(Plan plan, std::function<bool(const Plan&)> shows, Clock::time_point deadline)
+      : Shrinker(
+            std::move(plan), std::move(shows), [deadline] { return Clock::now() >= deadline; },
+            &FormatAndReparse) {}
+
+  // Parsing a long plan takes longer than running it. Without tasks, any list of its steps is
+  // valid, so this removes steps without that check.
+  void ShortenLongPlan() {
+    if (!best_.tasks.empty() || !IsLongPlan(best_)) return;
+    tidy_ = [](Plan& shorter) {
+      NumberSteps(shorter);
+      return true;
+    };
+    Remove([](Plan& plan) { return &plan.steps; });
+    tidy_ = &FormatAndReparse;
+  }
 
   void RemoveParts() {
     for (size_t i = best_.tasks.size(); i-- > 0;) Try([i](Plan& plan) { RemoveTask(plan, i); });
@@ -241,24 +256,16 @@ class PlanShrinker : public Shrinker<Plan> {
 
 ShrunkPlan ShrinkStructure(Plan plan, const std::function<bool(const Plan&)>& shows,
                            Clock::time_point deadline) {
-  const auto is_late = [deadline] { return Clock::now() >= deadline; };
-  // Parsing a long plan takes longer than running it. Without tasks, any list of its steps is
-  // valid, so remove steps first without that check.
-  constexpr size_t kManySteps = 100;
-  const bool is_long = plan.tasks.empty() && plan.steps.size() > kManySteps;
-  Shrinker<Plan> shortener(std::move(plan), shows, is_late, [](Plan& shorter) {
-    NumberSteps(shorter);
-    return true;
-  });
-  if (is_long) shortener.Remove([](Plan& one) { return &one.steps; });
-  PlanShrinker shrinker(shortener.best(), shows, is_late, &FormatAndReparse);
+  PlanShrinker shrinker(std::move(plan), shows, deadline);
+  shrinker.ShortenLongPlan();
   const bool complete = shrinker.Repeat([&shrinker] {
     shrinker.RemoveParts();
     shrinker.SimplifyParts();
   });
-  return {shrinker.best(), shortener.tried() + shrinker.tried(),
-          shortener.accepted() + shrinker.accepted(), complete};
+  return {shrinker.best(), shrinker.tried(), shrinker.accepted(), complete};
 }
+
+bool IsLongPlan(const Plan& plan) { return CountSteps(plan) >= 500; }
 
 size_t CountSteps(const Plan& plan) { return StepsById(plan).size(); }
 

@@ -30,6 +30,9 @@ struct ShrunkPlan {
 [[nodiscard]] ShrunkPlan ShrinkStructure(Plan plan, const std::function<bool(const Plan&)>& shows,
                                          std::chrono::steady_clock::time_point deadline);
 
+// Whether the plan has so many steps that shrinking must first remove most of them.
+[[nodiscard]] bool IsLongPlan(const Plan& plan);
+
 // Counts the steps, with those in tasks and reactions.
 [[nodiscard]] size_t CountSteps(const Plan& plan);
 

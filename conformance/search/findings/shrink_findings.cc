@@ -32,9 +32,8 @@ ShrunkFinding Shrink(const FindingToShrink& finding, const ShrinkCallbacks& shri
   const auto fails = [&](const Plan& plan) { return shrinking.fails(plan, finding.failing->seen); };
   // The generator gets half of the time, because each of its plans may need rehearsals. It gets
   // none for a long plan, which mostly consists of steps that the property always writes.
-  constexpr size_t kStepsOfLongPlan = 500;
   const rc::Shrinkable<Plan> generated = shrinking.generate(finding);
-  const bool is_long = CountSteps(generated.value()) >= kStepsOfLongPlan;
+  const bool is_long = IsLongPlan(generated.value());
   const Clock::time_point begin = Clock::now();
   const Clock::time_point half = is_long ? begin : begin + (deadline - begin) / 2;
   const auto is_spent = [&] { return Clock::now() >= half || shrinking.interrupted(); };

@@ -133,6 +133,21 @@ TEST(ShrinkStructure, LeavesAFirstKeyANameThatClientsCanSet) {
   EXPECT_EQ(small("steps: [{op: inc, key: test.a}]"), "");
 }
 
+TEST(ShrinkStructure, ShortensALongPlanFirstAndInFewRuns) {
+  std::string text = "faults: [{fault: host.poll.errno, errno: EINTR, nth: 9}]\nsteps:\n";
+  for (int i = 0; i < 2000; ++i) {
+    text += i == 700 ? "  - {op: inc, key: a}\n" : "";
+    text += i == 1300 ? "  - {op: dec, key: a}\n" : "  - {op: delete, key: b}\n";
+  }
+  const auto shows = [](const Plan& plan) {
+    EXPECT_TRUE(!IsLongPlan(plan) || plan.faults.size() == 1) << "steps are to be removed first";
+    return HasOp(plan, Op::kInc) && HasOp(plan, Op::kDec);
+  };
+  const ShrunkPlan small = ShrinkStructure(PlanOf(text), shows, kNever);
+  EXPECT_EQ(FormatPlan(small.plan), Text(R"(steps: [{op: inc, key: ""}, {op: dec, key: ""}])"));
+  EXPECT_LT(small.tried, 100);
+}
+
 TEST(ShrinkStructure, RunsNothingAfterTheDeadline) {
   int runs = 0;
   const ShrunkPlan small = ShrinkStructure(

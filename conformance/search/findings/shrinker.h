@@ -29,9 +29,9 @@ class Shrinker {
   Shrinker(T first, std::function<bool(const T&)> shows, std::function<bool()> is_spent,
            std::function<bool(T&)> tidy = {})
       : best_(std::move(first)),
+        tidy_(std::move(tidy)),
         shows_(std::move(shows)),
-        is_spent_(std::move(is_spent)),
-        tidy_(std::move(tidy)) {}
+        is_spent_(std::move(is_spent)) {}
 
   // Returns whether the change is kept.
   bool Try(const std::function<void(T&)>& change) {
@@ -95,11 +95,11 @@ class Shrinker {
 
  protected:
   T best_;
+  std::function<bool(T&)> tidy_;
 
  private:
   std::function<bool(const T&)> shows_;
   std::function<bool()> is_spent_;
-  std::function<bool(T&)> tidy_;
   int64_t tried_ = 0;
   int64_t accepted_ = 0;
   bool was_spent_ = false;
