@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/core/process/files.h"
 #include "testing/fuzz/inputs/input.h"
 #include "testing/fuzz/inputs/mutator.h"
 
@@ -61,14 +62,30 @@ TEST(ClusterActions, AReservedVerbOfFormat3GetsNoMeaningInATranslation) {
   EXPECT_EQ(actions[0].choice, 3);
 }
 
-// Returns the cluster of an input that asks for the second of five nodes with generated ids.
+constexpr char kStoredInput[] = "fixtures/stored/fuzz-4/new-actions";
+
+TEST(Format4, AStoredInputKeepsItsMeaning) {
+  const std::string input = ReadWhole(kStoredInput).value();
+  const FuzzTarget target = ProgramThatUses({true, true, true});
+  Plan plan;
+  const auto actions = InputDecoder(target).Decode(InputBytes(input), plan).cluster_actions;
+  ASSERT_EQ(actions.size(), 2U);
+  EXPECT_EQ(actions[0].verb, ClusterVerb::kAllJoin);
+  EXPECT_EQ(actions[0].at_ns, 1100 * kMillisecond);
+  EXPECT_EQ(actions[0].group, 2);
+  const auto message = ComposeMessage(actions[1], {}, {.node = 1}, {.node = 2});
+  ASSERT_TRUE(message);
+  EXPECT_EQ(message->bytes, "hi" + std::string(9998, '\0'));
+}
+
+// Returns the cluster of the stored input. It asks for the second of five nodes with generated ids.
 model::ClusterView ClusterOfShape(std::vector<FirstKey> given) {
   FuzzTarget target = ProgramThatUses({.quorum = true});
   target.has_cluster_keys = true;
   target.first.added_keys = std::move(given);
   const InputDecoder decoder(target);
   Plan plan;
-  const std::string input = FormatHeader({}) + "\x06\0\1\2\x16"s;
+  const std::string input = ReadWhole(kStoredInput).value();
   const cmap::KeyTable keys =
       decoder.FirstKeysWith(decoder.Decode(InputBytes(input), plan).first_keys);
   const model::KeyReader reader([&keys](std::string_view key) { return keys.Find(key); });

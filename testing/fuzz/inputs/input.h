@@ -12,7 +12,7 @@
 // Format 3 also has actions on the cluster (cluster_actions.h), and format 4 has more of them.
 //
 // Users store inputs, so the meaning of the bytes must never change. input_test.cc holds it to
-// fixtures/stored/fuzz, and two other tests do that for the later formats.
+// fixtures/stored/fuzz, and other tests do that for the later formats.
 #pragma once
 
 #include <cstdint>
