@@ -193,6 +193,9 @@ class WorldWrapper final : public CallWrapper {
   void OnJumpOutOf(const WrappedFunction& /*function*/) override {
     if (InWorld()) RunningThread().awaits_reply = false;
   }
+  void OnAbort(std::string_view reason) override {
+    if (InWorld()) TheProgram().Note("aborted " + std::string(reason) + "\n");
+  }
 
   bool has_misuse_ = false;
   bool has_used_closed_ = false;

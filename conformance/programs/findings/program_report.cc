@@ -21,7 +21,6 @@
 #include "sim/core/shell.h"
 #include "sim/core/text.h"
 #include "sim/plan/yaml/plan_yaml.h"
-#include "sim/runtime/calls/functions.h"
 
 namespace cmapsim {
 inline namespace programs {
@@ -121,8 +120,7 @@ std::string DisturbanceSentences(const Trial& trial) {
 
 // Returns the indented line with which cmapsim has aborted the program, or nothing.
 std::string ReasonOfAbort(const ProgramOutcome& run) {
-  const size_t at = run.errors.find(kConcurrentMulticast);
-  return at == std::string::npos ? "" : "  " + std::string(kConcurrentMulticast) + "\n";
+  return run.reason_of_abort.empty() ? "" : "  " + run.reason_of_abort + "\n";
 }
 
 std::string DescribeFinding(const ProgramCause& cause, const ProgramCommand& command,

@@ -173,6 +173,8 @@ void ReadNotes(std::string_view notes, Nanos end_ns, ProgramOutcome& outcome) {
       // A later note must not replace the stack of a crash, which says more than the place at
       // which the first process finally waits.
       if (!std::exchange(has_crashed, has_crashed || word == "crashed")) outcome.where = line;
+    } else if (word == "aborted") {
+      outcome.reason_of_abort = line;
     } else if (word == "waited") {
       outcome.waited.emplace_back(line);
     } else if (word == "succeeded") {

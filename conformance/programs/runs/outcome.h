@@ -76,6 +76,7 @@ struct ProgramOutcome {
   // form of call stacks.
   std::vector<std::string> injected;  // where the first faults were injected
   std::string where;                  // where the program crashed, or where its world ended it
+  std::string reason_of_abort;        // empty unless cmapsim has aborted one of its processes
   std::vector<std::string> waited;    // where other clients were when their world ended them
   bool hit_process_succeeds = false;  // a process that a fault has hit has exited with 0
   std::vector<int> handled;           // signals for which the program had a handler

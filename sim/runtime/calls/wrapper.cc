@@ -48,6 +48,7 @@ void OnlySender::Enter(uint64_t connection) {
   const RunningCall* const other = std::exchange(wrapper_->senders_[connection], &t_running_call);
   if (other == nullptr || other == &t_running_call) return;
   dprintf(STDERR_FILENO, "cmapsim: %s\n", kConcurrentMulticast);
+  wrapper_->OnAbort(kConcurrentMulticast);
   std::abort();
 }
 

@@ -11,7 +11,7 @@
 //
 //   sim/preload/program_calls.cc            is preloaded into the processes of a world
 //   testing/unit/hosted/libcmap_calls.cc    interposes for a property on the virtual host
-//   testing/fuzz/services/library_calls.cc           rebinds the imports of a fuzzer
+//   testing/fuzz/services/library_calls.cc  rebinds the imports of a fuzzer
 #pragma once
 
 #include <corosync/corotypes.h>
@@ -229,6 +229,8 @@ class CallWrapper {
   virtual void OnCallback(const ClientCallback& /*callback*/, const char* /*key*/) {}
   // The client jumps out of a call of this function, so that call never returns.
   virtual void OnJumpOutOf(const WrappedFunction& /*function*/) {}
+  // The wrapper is about to abort the client, and has printed this reason.
+  virtual void OnAbort(std::string_view /*reason*/) {}
 
  private:
   friend CallLine;

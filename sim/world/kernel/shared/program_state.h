@@ -147,6 +147,7 @@ struct ProgramState {
   // What the trace leaves out, mostly because addresses differ from build to build. Its lines:
   //   struck libqb.so.0+0xd7c2 libcmap.so.4:cmap_get app+0x31f0   a fault was injected here
   //   crashed libc.so.6:strlen app+0x1234        a signal ended the program here
+  //   aborted SENTENCE                           why cmapsim has aborted a process
   //   ended libcmap.so.4:cmap_dispatch app+0x12  the world ended it here, as by a deadlock
   //   waited libcmap.so.4:cmap_get tool+0x12     another client was here at that time
   //   succeeded                                  a process that a fault has hit exits with 0
