@@ -55,7 +55,9 @@ Rate RequestRateOnOneCpu(const std::string& service, Transport transport) {
   // The sandbox and the service inherit this CPU affinity.
   if (sched_setaffinity(0, sizeof one, &one) != 0) return Error("sched_setaffinity failed");
   const Rate rate = RateBesideDaemon(service, transport, []() -> double {
-    const pid_t listener = ListenerPid();
+    AcceptingService accepting;
+    if (Handshake("cmap", 100'000, &accepting) != HandshakeResult::kAccepted) return -1;
+    const pid_t listener = accepting.listener;
     if (ProcessCpuTime(listener) == 0) return -1;
     return LoopRate([=] { return RealNow(CLOCK_PROCESS_CPUTIME_ID) + ProcessCpuTime(listener); });
   });

@@ -81,11 +81,12 @@ ErrorOr<ProbedService> ProbeService(const DaemonOptions& options, const std::str
     with_transport.transport = wanted;
     Daemon daemon(with_transport);
     if (const auto started = daemon.Start(); !started) return Error(started.error());
-    Transport spoken = wanted;
-    if (Handshake("cmap", static_cast<int>(options.ready_timeout.count()), &spoken) !=
+    AcceptingService service;
+    if (Handshake("cmap", static_cast<int>(options.ready_timeout.count()), &service) !=
         HandshakeResult::kAccepted) {
       return Error("the service accepted the first connection, but refused the second");
     }
+    const Transport spoken = service.transport;
     if (std::ranges::count(probed.transports, spoken) == 0) probed.transports.push_back(spoken);
     if (wanted != Transport::kSocket) continue;
     const Lacks lacks = ProbeMissingFeaturesWithin(options.ready_timeout, library);

@@ -23,6 +23,7 @@
 //   aborts_at_queue          aborts when it first sends an event from its queue
 //   aborts_at_shutdown       aborts when it unloads a service
 //   hangs_at_shutdown        waits for ever when it unloads a service
+//   no_handler_for_sigterm   leaves SIGTERM its default action
 //
 // With event_after_reply it is right: a timer sends each event a millisecond later.
 // So it is with knows_uptime, which ends it unless its clock shows a world's first minutes.
@@ -36,6 +37,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <csignal>
 #include <cstdint>
 #include <cstdlib>
 #include <cstring>
@@ -218,6 +220,14 @@ extern "C" void qb_ipcs_destroy(qb_ipcs_service_t* service) {
   if (Defect() == "aborts_at_shutdown") abort();
   while (Defect() == "hangs_at_shutdown") pause();
   genuine(service);
+}
+
+extern "C" int32_t qb_loop_signal_add(qb_loop_t* loop, qb_loop_priority priority, int32_t signal,
+                                      void* data, qb_loop_signal_dispatch_fn dispatch,
+                                      qb_loop_signal_handle* handle) {
+  GENUINE(qb_loop_signal_add);
+  if (signal == SIGTERM && Defect() == "no_handler_for_sigterm") return 0;
+  return genuine(loop, priority, signal, data, dispatch, handle);
 }
 
 // corosync sends an event from its queue by this function.

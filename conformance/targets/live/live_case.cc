@@ -146,7 +146,6 @@ ErrorOr<void> LiveCase::StartDaemon() {
   return daemon_.Start();
 }
 
-// A process that SIGTERM itself ends has not failed: it may be a script that starts the daemon.
 void LiveCase::ShutDownDaemon() {
   if (!daemon_.running()) return;
   if (daemon_.stopped()) clock_.DaemonContinues();
@@ -154,7 +153,7 @@ void LiveCase::ShutDownDaemon() {
   const SeparateWakeups as_client(false);
   if (!daemon_.ShutDown()) {
     daemon_ended_by_ = "hang";
-  } else if (daemon_.ended_by() != "exit status 0" && daemon_.ended_by() != "signal SIGTERM") {
+  } else if (daemon_.ended_by() != "exit status 0") {
     daemon_ended_by_ = daemon_.ended_by();
   }
 }

@@ -32,7 +32,9 @@ void DaemonProcess::Apply(ServiceAction action) {
   Await(0);
 }
 
-void DaemonProcess::Terminate() const { Signal(SIGTERM); }
+void DaemonProcess::Terminate() const {
+  if (running_) kill(listener_, SIGTERM);
+}
 
 bool DaemonProcess::Await(int options) {
   int status = 0;

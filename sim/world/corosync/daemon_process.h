@@ -24,12 +24,12 @@ class DaemonProcess {
  public:
   // `child` is a new child of this process. `with_group`: its process group gets the signals.
   void Adopt(pid_t child, bool with_group = false);
-  // The service of a command may be a descendant in another group. It gets the signals, too.
+  // The service may be a descendant, even in another group. It gets the signals, too.
   void SetListener(pid_t listener) { listener_ = listener; }
 
   // Kills, stops or continues a process that runs. Only a kill waits for its effect.
   void Apply(ServiceAction action);
-  // Asks it to end.
+  // Asks the listener alone to end.
   void Terminate() const;
 
   // Waits as waitpid(2) does with these options. Returns whether the process has ended.

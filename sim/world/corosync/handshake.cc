@@ -29,7 +29,7 @@ struct ResponseStart {
 static_assert(sizeof(Request) == 24 && sizeof(ResponseStart) == 32);
 constexpr int32_t kSharedMemory = 1;
 
-HandshakeResult AskForConnection(int fd, int timeout_ms, Transport* transport) {
+HandshakeResult AskForConnection(int fd, int timeout_ms, AcceptingService* accepting) {
   const Request request;
   if (send(fd, &request, sizeof request, MSG_NOSIGNAL) != sizeof request) {
     return HandshakeResult::kRefused;
@@ -39,8 +39,11 @@ HandshakeResult AskForConnection(int fd, int timeout_ms, Transport* transport) {
   ResponseStart start;
   if (recv(fd, &start, sizeof start, MSG_WAITALL) != sizeof start) return HandshakeResult::kRefused;
   if (start.error.value != 0) return HandshakeResult::kRefused;
-  if (transport != nullptr) {
-    *transport = start.transport == kSharedMemory ? Transport::kShm : Transport::kSocket;
+  if (accepting != nullptr) {
+    accepting->transport = start.transport == kSharedMemory ? Transport::kShm : Transport::kSocket;
+    ucred peer = {};
+    socklen_t size = sizeof peer;
+    if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0) accepting->listener = peer.pid;
   }
   return HandshakeResult::kAccepted;
 }
@@ -58,22 +61,12 @@ int ConnectTo(std::string_view service) {
 
 }  // namespace
 
-HandshakeResult Handshake(std::string_view service, int timeout_ms, Transport* transport) {
+HandshakeResult Handshake(std::string_view service, int timeout_ms, AcceptingService* accepting) {
   const int fd = ConnectTo(service);
   if (fd < 0) return HandshakeResult::kNobody;
-  const HandshakeResult result = AskForConnection(fd, timeout_ms, transport);
+  const HandshakeResult result = AskForConnection(fd, timeout_ms, accepting);
   close(fd);
   return result;
-}
-
-pid_t ListenerPid() {
-  const int fd = ConnectTo("cmap");
-  if (fd < 0) return -1;
-  ucred listener = {};
-  socklen_t size = sizeof listener;
-  const int known = getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &listener, &size);
-  close(fd);
-  return known == 0 ? listener.pid : -1;
 }
 
 }  // namespace corosync

@@ -21,13 +21,16 @@ enum class HandshakeResult : uint8_t {
   kAccepted,
 };
 
-// Tries one connection to the service with this abstract socket name, such as "cmap". If the
-// service accepts, `transport` gets the transport that it uses.
-[[nodiscard]] HandshakeResult Handshake(std::string_view service, int timeout_ms = 100'000,
-                                        Transport* transport = nullptr);
+// What a client learns about a service that accepts it.
+struct AcceptingService {
+  Transport transport = Transport::kShm;
+  pid_t listener = -1;  // the process that has the socket; not positive: it is unknown
+};
 
-// Returns the process that listens as `cmap`. -1: there is none.
-[[nodiscard]] pid_t ListenerPid();
+// Tries one connection to the service with this abstract socket name, such as "cmap". Fills
+// `accepting` if the service accepts.
+[[nodiscard]] HandshakeResult Handshake(std::string_view service, int timeout_ms = 100'000,
+                                        AcceptingService* accepting = nullptr);
 
 }  // namespace corosync
 }  // namespace cmapsim

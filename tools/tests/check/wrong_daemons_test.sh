@@ -8,11 +8,12 @@ source tools/tests/run_testing.sh
 corosync=$TEST_SRCDIR/system/sbin/corosync
 needs_corosync
 
-# daemon DEFECT: writes the program $work/corosync.
+# daemon DEFECT: writes the script $work/corosync. With launch='', it does not exec the daemon.
 daemon() {
   cat >"$work/corosync" <<SCRIPT
 #!/bin/sh
-LD_PRELOAD="\$LD_PRELOAD:$PWD/conformance/targets/wrong_daemon.so" WRONG_DAEMON='$1' exec $corosync "\$@"
+LD_PRELOAD="\$LD_PRELOAD:$PWD/conformance/targets/wrong_daemon.so" WRONG_DAEMON='$1' ${launch-exec} $corosync "\$@"
+exit
 SCRIPT
   chmod +x "$work/corosync"
 }
@@ -36,6 +37,15 @@ check 0 none undocumented.shutdown 750
 check 1 aborts_at_shutdown undocumented.shutdown 750
 says 'after SIGTERM, the service ends with signal SIGABRT'
 check 1 hangs_at_shutdown undocumented.shutdown 750
+says 'the service does not exit after SIGTERM'
+check 1 no_handler_for_sigterm undocumented.shutdown 750
+says 'after SIGTERM, the service ends with signal SIGTERM'
+
+test_case 'also a daemon whose script waits for it'
+launch='' check 0 none undocumented.shutdown 750
+launch='' check 1 aborts_at_shutdown undocumented.shutdown 750
+says 'after SIGTERM, the service ends with exit status 134'
+launch='' check 1 hangs_at_shutdown undocumented.shutdown 750
 says 'the service does not exit after SIGTERM'
 
 test_case 'a daemon that exceeds the memory limit during a case ends the check'

@@ -169,12 +169,7 @@ ErrorOr<void> Daemon::StartService() {
   std::filesystem::create_directories(options_.directory, error);
   ErrorOr<void> started = Launch();
   if (started) started = WaitUntilReady();
-  if (!started) {
-    Kill();
-  } else if (const pid_t listener = ListenerPid(); listener > 0 && listener != process_.pid()) {
-    process_.SetListener(listener);
-    proc_id_ = options_.in_world ? listener : ProcIdOf(listener);
-  }
+  if (!started) Kill();
   return started;
 }
 
@@ -312,16 +307,27 @@ ErrorOr<void> Daemon::WaitUntilReady() {
                            std::to_string(options_.ready_timeout.count()) +
                            " ms: " + kWhy[static_cast<size_t>(last)]));
     }
-    last = Handshake("cmap", static_cast<int>(left.count()));
-    if (last == HandshakeResult::kAccepted) return {};
+    AcceptingService service;
+    last = Handshake("cmap", static_cast<int>(left.count()), &service);
+    if (last == HandshakeResult::kAccepted) {
+      NoteListener(service.listener);
+      return {};
+    }
     // In a world a sleep takes no real time but each handshake does, so try less often there.
     std::this_thread::sleep_for(std::chrono::milliseconds(options_.in_world ? 100 : 2));
   }
   return Error(WithLog(name() + " ended with " + ended_by_));
 }
 
+// The process that serves clients may be a child of a script.
+void Daemon::NoteListener(pid_t listener) {
+  if (listener <= 0 || listener == process_.listener()) return;
+  process_.SetListener(listener);
+  proc_id_ = options_.in_world ? listener : ProcIdOf(listener);
+}
+
 void Daemon::NoteEnd() {
-  if (!IsCorosync()) EndService(process_.pid(), process_.listener());
+  if (HasDescendants()) EndService(process_.pid(), process_.listener());
   stopped_ = false;
   const int status = process_.status();
   ended_by_ = WIFSIGNALED(status) ? "signal " + SignalName(WTERMSIG(status))
@@ -351,7 +357,7 @@ void Daemon::Stop() {
   process_.Apply(ServiceAction::kStop);
   if (process_.Await(WUNTRACED)) return NoteEnd();
   stopped_ = true;
-  if (!IsCorosync() && !options_.in_world) AwaitStopped(proc_id_);
+  if (HasDescendants() && !options_.in_world) AwaitStopped(proc_id_);
 }
 
 void Daemon::Continue() {

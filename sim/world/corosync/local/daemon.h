@@ -72,7 +72,8 @@ class Daemon {
   // Without knet, corosync gets the transport udpu. A change kills the daemon.
   void UseKnet(bool uses_knet);
   // Sends SIGTERM, and waits for the daemon to end; ended_by() then says how. Returns false if it
-  // had to be killed, because it was still running after 30 seconds.
+  // had to be killed, because it was still running after 30 seconds. A script that has started the
+  // daemon gets no signal, and its exit status stands for the daemon's.
   [[nodiscard]] bool ShutDown();
   void Kill();      // SIGKILL; it is gone when this returns
   void Stop();      // SIGSTOP; it stands still when this returns
@@ -104,6 +105,10 @@ class Daemon {
   [[nodiscard]] bool IsCorosync() const { return options_.command.empty(); }
   [[nodiscard]] std::string name() const { return IsCorosync() ? "corosync" : "the service"; }
   [[nodiscard]] ErrorOr<void> StartService();
+  [[nodiscard]] bool HasDescendants() const {
+    return !IsCorosync() || process_.listener() != process_.pid();
+  }
+  void NoteListener(pid_t listener);
   void NoteEnd();
   void PreloadShim() const;
   [[nodiscard]] ErrorOr<void> Launch();
