@@ -194,7 +194,7 @@ class WorldWrapper final : public CallWrapper {
     if (InWorld()) RunningThread().awaits_reply = false;
   }
   void OnAbort(std::string_view reason) override {
-    if (InWorld()) TheProgram().Note("aborted " + std::string(reason) + "\n");
+    if (g_world_client != nullptr) TheProgram().Note("aborted " + std::string(reason) + "\n");
   }
 
   bool has_misuse_ = false;
