@@ -213,7 +213,6 @@ SIZES = {
     "sanitized_build_test": "large",
     "service_command_test": "enormous",
     "shards_test": "large",
-    "wrong_daemons_test": "enormous",
 }
 
 # Those in two parts, with the size of the first.
@@ -222,6 +221,7 @@ DIVIDED = {
     "cluster_check_test": "medium",
     "gdb_test": "large",
     "program_verdicts_test": "large",
+    "wrong_daemons_test": "medium",
 }
 
 [sh_test(

@@ -29,7 +29,7 @@ class DaemonProcess {
 
   // Kills, stops or continues a process that runs. Only a kill waits for its effect.
   void Apply(ServiceAction action);
-  // Asks the listener alone to end.
+  // Sends SIGTERM to the listening process only.
   void Terminate() const;
 
   // Waits as waitpid(2) does with these options. Returns whether the process has ended.

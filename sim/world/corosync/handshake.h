@@ -24,7 +24,7 @@ enum class HandshakeResult : uint8_t {
 // What a client learns about a service that accepts it.
 struct AcceptingService {
   Transport transport = Transport::kShm;
-  pid_t listener = -1;  // the process that has the socket; not positive: it is unknown
+  pid_t listener = -1;  // the listening process; 0 or -1 if it is unknown
 };
 
 // Tries one connection to the service with this abstract socket name, such as "cmap". Fills

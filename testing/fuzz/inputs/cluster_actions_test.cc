@@ -78,7 +78,7 @@ TEST(Format4, AStoredInputKeepsItsMeaning) {
   EXPECT_EQ(message->bytes, "hi" + std::string(9998, '\0'));
 }
 
-// Returns the cluster of the stored input. It asks for the second of five nodes with generated ids.
+// Returns the cluster of the stored input: five nodes with generated ids, and the second is local.
 model::ClusterView ClusterOfShape(std::vector<FirstKey> given) {
   FuzzTarget target = ProgramThatUses({.quorum = true});
   target.has_cluster_keys = true;

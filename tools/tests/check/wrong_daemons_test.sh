@@ -24,6 +24,25 @@ check() {
   call "$1" check "${live[@]}" --clause="$3" --cases="$4" --shrink-seconds=0 --findings="$work/findings"
 }
 
+if ! is_long_part; then
+  test_case 'a daemon must exit after SIGTERM'
+  check 0 none undocumented.shutdown 750
+  check 1 aborts_at_shutdown undocumented.shutdown 750
+  says 'after SIGTERM, the service ends with signal SIGABRT'
+  check 1 hangs_at_shutdown undocumented.shutdown 750
+  says 'the service does not exit after SIGTERM'
+  check 1 no_handler_for_sigterm undocumented.shutdown 750
+  says 'after SIGTERM, the service ends with signal SIGTERM'
+
+  test_case 'the same holds behind a wrapper script that does not exec the daemon'
+  launch='' check 0 none undocumented.shutdown 750
+  launch='' check 1 aborts_at_shutdown undocumented.shutdown 750
+  says 'after SIGTERM, the service ends with exit status 134'
+  launch='' check 1 hangs_at_shutdown undocumented.shutdown 750
+  says 'the service does not exit after SIGTERM'
+  finish
+fi
+
 test_case 'a case that cannot be prepared is left out, and the check goes on'
 check 1 refuses_set cmap_set.returns 20
 prints 'does not conform: 1 clause: cmap_set.returns'
@@ -31,22 +50,6 @@ check 2 refuses_set cmap_delete.read_only 1
 prints 'a case could not be prepared: '
 # The keys of a case are deleted by an iteration.
 check 1 endless_iteration cmap_iter_next.next 3
-
-test_case 'a daemon must exit after SIGTERM'
-check 0 none undocumented.shutdown 750
-check 1 aborts_at_shutdown undocumented.shutdown 750
-says 'after SIGTERM, the service ends with signal SIGABRT'
-check 1 hangs_at_shutdown undocumented.shutdown 750
-says 'the service does not exit after SIGTERM'
-check 1 no_handler_for_sigterm undocumented.shutdown 750
-says 'after SIGTERM, the service ends with signal SIGTERM'
-
-test_case 'also a daemon whose script waits for it'
-launch='' check 0 none undocumented.shutdown 750
-launch='' check 1 aborts_at_shutdown undocumented.shutdown 750
-says 'after SIGTERM, the service ends with exit status 134'
-launch='' check 1 hangs_at_shutdown undocumented.shutdown 750
-says 'the service does not exit after SIGTERM'
 
 test_case 'a daemon that exceeds the memory limit during a case ends the check'
 daemon 'grow 40'

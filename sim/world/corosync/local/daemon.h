@@ -73,7 +73,7 @@ class Daemon {
   void UseKnet(bool uses_knet);
   // Sends SIGTERM, and waits for the daemon to end; ended_by() then says how. Returns false if it
   // had to be killed, because it was still running after 30 seconds. A script that has started the
-  // daemon gets no signal, and its exit status stands for the daemon's.
+  // daemon gets no signal, and its exit status is used as the daemon's.
   [[nodiscard]] bool ShutDown();
   void Kill();      // SIGKILL; it is gone when this returns
   void Stop();      // SIGSTOP; it stands still when this returns
