@@ -62,7 +62,7 @@ sh_test(
 )
 
 # Commands in documents run, and print what the documents show.
-# CI runs them as an ordinary user, in tools/dev/machines.
+# `.ci/run --extended` runs them as an ordinary user, in tools/dev/machines.
 sh_test(
     name = "commands_test",
     size = "enormous",

@@ -1,4 +1,4 @@
-# Runs all checks that a change must pass.
+# Runs all checks that a change must pass, and the extended ones.
 name: ci
 on:
   push:
@@ -27,4 +27,4 @@ jobs:
           persist-credentials: false
       - run: |
           git config --global --add safe.directory "$PWD"
-          .ci/run
+          .ci/run --extended

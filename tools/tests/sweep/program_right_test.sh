@@ -28,7 +28,7 @@ export -f blames judge
 export cmapsim work programs
 
 test_case 'right programs'
-# The first part, which CI runs, has these programs. The other parts share the rest.
+# The first part has these programs. The other parts share the rest.
 first='@(deadman|inventory|minutely|settle|tokencache)'
 fuzzed='@(check_members|hosts|inventory|keeps_lead|keywatch|settings|tally|vipagent)'
 names=0
