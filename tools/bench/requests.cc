@@ -54,7 +54,7 @@ Rate RequestRateOnOneCpu(const std::string& service, Transport transport) {
   CPU_SET(CpuForJob(0), &one);
   // The sandbox and the service inherit this CPU affinity.
   if (sched_setaffinity(0, sizeof one, &one) != 0) return Error("sched_setaffinity failed");
-  const Rate rate = RateBesideDaemon(service, transport, []() -> double {
+  Rate rate = RateBesideDaemon(service, transport, []() -> double {
     AcceptingService accepting;
     if (Handshake("cmap", 100'000, &accepting) != HandshakeResult::kAccepted) return -1;
     const pid_t listener = accepting.listener;

@@ -83,6 +83,7 @@ void CallWrapper::RecordHandles(const LibraryCall& call, cs_error_t result) {
     id.kind = function.kind;
     (function.Connects() ? id.connection : id.object) = *call.arguments.opened;
     handles_.Open(id, call.origin(), call.arguments.user_data);
+    // NOLINTNEXTLINE(readability-container-size-empty): this tests for a callback that is not null
     if (call.callbacks != ConnectionCallbacks()) callbacks_by_connection_[id] = call.callbacks;
   } else if (function.Connects() && call.injected == 0 && call.arguments.opened != nullptr) {
     handles_.FailToOpen({id.library, *call.arguments.opened});
